@@ -78,6 +78,14 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return replicas.isNumber() ? Optional.of(replicas.asLong()) : Optional.empty();
     }
 
+    /** Returns how many of the replicas are extra ones, which skep has added for drains. */
+    public long surgeReplicas() {
+        return labels().propertyStream()
+                .filter(label -> label.getKey().startsWith(OwnerLabels.SURGE_PREFIX))
+                .mapToLong(label -> label.getValue().asLong(0))
+                .sum();
+    }
+
     /** Returns how many tasks of a replicated job must complete. */
     public long totalCompletions() {
         return spec().at("/Mode/ReplicatedJob/TotalCompletions").asLong(1);

@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.EngineStart;
 import io.skep.swarm.manager.NodeIdentity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,7 @@ public final class FakeEngine implements Connection {
     private final Map<String, Runnable> sideEffects = new ConcurrentHashMap<>();
     private final FakeSwarms swarms;
     private volatile Supplier<Map<String, String>> labels = Map::of;
+    private final AtomicInteger restarts = new AtomicInteger();
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
@@ -140,6 +143,7 @@ public final class FakeEngine implements Connection {
 
     /** Restarts the engine, which stops its tasks. A manager of an autolocked swarm is locked afterward. */
     public void restart() {
+        restarts.incrementAndGet();
         stopTasks();
         reload();
         member.restart();
@@ -269,6 +273,9 @@ public final class FakeEngine implements Connection {
         String line = command.line();
         if (command.equals(NodeIdentity.READ_CERTIFICATE)) {
             return Optional.of(new CommandResult(0, directory.nodeCertificate(), ""));
+        }
+        if (command.equals(EngineStart.READ)) {
+            return Optional.of(silent ? new CommandResult(1, "", "") : new CommandResult(0, restarts + "\n", ""));
         }
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
             return Optional.of(new CommandResult(0, DNS_RESPONSE_HEADER, ""));

@@ -13,27 +13,34 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.volume.SwarmVolume;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * What an engine holds besides the resources of this topology.
  *
- * @param nodeId the engine's ID in its swarm; empty text if it is in none
  * @param containers the containers that are neither tasks nor skep's own
+ * @param allVolumes the names of all local volumes
  * @param volumes the names of the local volumes that skep does not own, and that no task of this topology's swarm mounts
  * @param otherSwarm present if the engine is a node that this topology does not manage
  */
 public record HostContents(
         boolean liveRestore,
-        String nodeId,
         List<OwnersContainer> containers,
+        SortedSet<String> allVolumes,
         List<String> volumes,
         Optional<OtherSwarm> otherSwarm) {
+
+    public static final HostContents NONE =
+            new HostContents(false, List.of(), Collections.emptySortedSet(), List.of(), Optional.empty());
 
     private static final String SERVICE_LABEL = "com.docker.swarm.service.name";
     private static final Set<String> HELPER_LABELS = Set.of("io.skep.keeper", "io.skep.drill");
@@ -73,11 +80,12 @@ public record HostContents(
         containers.sort(Comparator.comparing(OwnersContainer::name));
         Optional<OtherSwarm> otherSwarm =
                 isUnmanagedNode(context, host, info) ? Optional.of(otherSwarm(info, tasks)) : Optional.empty();
+        List<SwarmVolume> volumes = withVolumes ? localVolumes(engine) : List.of();
         return new HostContents(
                 info.hasLiveRestore(),
-                info.nodeId(),
                 containers,
-                withVolumes ? volumes(context, engine, otherSwarm.isPresent() ? List.of() : tasks) : List.of(),
+                volumes.stream().map(SwarmVolume::name).collect(Collectors.toCollection(TreeSet::new)),
+                unowned(context, volumes, otherSwarm.isPresent() ? List.of() : tasks),
                 otherSwarm);
     }
 
@@ -145,16 +153,20 @@ public record HostContents(
                         .toList());
     }
 
-    private static List<String> volumes(ReadContext context, EngineReader engine, List<JsonNode> ownTasks)
-            throws RemoteException, InterruptedException {
+    private static List<SwarmVolume> localVolumes(EngineReader engine) throws RemoteException, InterruptedException {
+        return SwarmVolume.listAll(engine).stream()
+                .filter(volume -> !volume.isClusterVolume() && volume.driver().equals("local"))
+                .toList();
+    }
+
+    private static List<String> unowned(ReadContext context, List<SwarmVolume> volumes, List<JsonNode> ownTasks) {
         Set<String> accountedFor = new HashSet<>();
         ownTasks.forEach(task -> task.path("Mounts")
                 .forEach(mount -> accountedFor.add(mount.path("Name").asString(""))));
         context.outputs(Kinds.VOLUME)
                 .values()
                 .forEach(outputs -> Values.textOf(outputs, "name").ifPresent(accountedFor::add));
-        return SwarmVolume.listAll(engine).stream()
-                .filter(volume -> !volume.isClusterVolume() && volume.driver().equals("local"))
+        return volumes.stream()
                 .filter(volume -> OwnerLabels.unmanagedReason(volume.labels(), context.ownership())
                         .isPresent())
                 .map(SwarmVolume::name)

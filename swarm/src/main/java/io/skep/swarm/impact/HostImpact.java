@@ -90,7 +90,7 @@ public record HostImpact(
         return new HostImpact(host, false, List.of(), List.of(), Optional.empty());
     }
 
-    static HostImpact untouched(Address host) {
+    public static HostImpact untouched(Address host) {
         return new HostImpact(host, true, List.of(), List.of(), Optional.empty());
     }
 

@@ -3,6 +3,8 @@ package io.skep.cli.operation;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.readback.ClusterReadBack;
+import io.skep.cli.readback.OutageAdvice;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.Reporter;
@@ -24,6 +26,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.EventListener;
+import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
@@ -161,6 +164,7 @@ public final class ApplyWorkflow {
         session.reporter()
                 .diagnostics(EarlierCopies.find(session, plan, resolver, result.state()), TopologySources.of(plan));
         if (result.isComplete()) {
+            reportFindings(result);
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
             new SshConfig(session.skep()).nextStepHint(result.state()).ifPresent(session.reporter()::hint);
@@ -168,6 +172,7 @@ public final class ApplyWorkflow {
         }
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
+        reportFindings(result);
         List<String> resume =
                 new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
         resume.addAll(session.options().toResume(plan, result));
@@ -179,6 +184,18 @@ public final class ApplyWorkflow {
                         .orElse(ExitCode.PARTIAL);
     }
 
+    private void reportFindings(ApplyResult result) {
+        if (!result.findings().isEmpty()) {
+            session.reporter()
+                    .readBack(
+                            result.findings(),
+                            OutageAdvice.of(
+                                    result.findings(),
+                                    result.isComplete(),
+                                    session.skep().invocation()));
+        }
+    }
+
     private ApplyResult execute(Plan plan, ValueResolver resolver, String operation, LocalChanges localChanges)
             throws InterruptedException {
         StopSignal stop = new StopSignal();
@@ -186,7 +203,9 @@ public final class ApplyWorkflow {
                 new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
-            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight, operation)
+            OperationContext context = session.operationContext(resolver, interruptHandler);
+            return new ApplyOperation(context, stop, preflight, operation)
+                    .readingBack(new ClusterReadBack(context.parallelism()))
                     .run(plan, session.refreshUnderLock());
         }
     }

@@ -5,6 +5,7 @@ import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
+import io.skep.cli.view.FindingsView;
 import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.diff.OutputView;
 import io.skep.cli.view.plan.CostView;
@@ -15,6 +16,7 @@ import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Reports a command's progress and result as text, in color if the terminal supports it. Errors go to standard error.
@@ -117,6 +120,12 @@ public final class HumanReporter implements Reporter {
         String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
         display.print(style.bold(style.green(label + " complete!")) + " Resources: " + summary.appliedText() + ". Took "
                 + elapsed + ".");
+    }
+
+    @Override
+    public void readBack(List<RunFinding> findings, List<String> remedies) {
+        display.print("\n" + FindingsView.render(findings, style::red, detail == PlanDetail.FULL)
+                + remedies.stream().map(remedy -> remedy + "\n").collect(Collectors.joining()));
     }
 
     @Override

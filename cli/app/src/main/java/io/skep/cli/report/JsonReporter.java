@@ -5,6 +5,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
+import io.skep.cli.view.FindingsView;
 import io.skep.cli.view.plan.CostJson;
 import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.PlanSummary;
@@ -13,6 +14,7 @@ import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -81,6 +83,14 @@ public final class JsonReporter implements Reporter {
     @Override
     public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
         output.applyCompleted(summary, operation);
+    }
+
+    @Override
+    public void readBack(List<RunFinding> findings, List<String> remedies) {
+        output.printMessage(
+                "Read back what the apply touched",
+                "read_back",
+                JsonWriter.object().withEach("findings", findings, FindingsView::json));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
@@ -54,6 +55,9 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
      * @param operation {@code apply}, {@code destroy} or {@code import}
      */
     void applyCompleted(PlanSummary summary, String operation, String elapsed);
+
+    /** Reports what an apply found when it read back, and what to do about the things that are out of service. */
+    void readBack(List<RunFinding> findings, List<String> remedies);
 
     void outputs(SortedMap<String, Value> outputs);
 

@@ -46,6 +46,7 @@ public final class HistoryJson {
                 .with("ended", run.ended().map(HistoryJson::format))
                 .withEach("changes", run.changes(), HistoryJson::changeJson)
                 .with("omitted_changes", run.omittedChanges())
+                .withEach("findings", run.findings(), FindingsView::json)
                 .withIf(
                         !failures.isEmpty(),
                         "errors",

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Renders the output of {@code skep history}.
@@ -73,6 +74,10 @@ public record HistoryView(Instant now, String invocation) {
             table.addRow(label(change.action()), change.address().toString(), label(change.progress()), details);
         }
         text.append(table.isEmpty() ? "" : "\n" + table.render());
+        text.append(
+                run.findings().isEmpty()
+                        ? ""
+                        : "\n" + FindingsView.render(run.findings(), UnaryOperator.identity(), true));
         failures.forEach(failure -> text.append("\nError: " + failure.address() + ": " + failure.error() + "\n"));
         return text.toString().stripTrailing();
     }

@@ -1,6 +1,7 @@
 package io.skep.cli.simulation;
 
 import io.skep.cli.components.Components;
+import io.skep.cli.readback.ClusterReadBack;
 import io.skep.cli.simulated.CompetingProcess;
 import io.skep.cli.simulated.DisruptionMonitor;
 import io.skep.cli.simulated.LossMonitor;
@@ -16,9 +17,12 @@ import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
+import io.skep.plans.core.apply.ReadBack;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.CredentialStore;
@@ -322,8 +326,9 @@ public final class SimulationHarness implements AutoCloseable {
             keeper.respondTo(attempt.diagnostics());
             volumes.planned(plan, attempt.diagnostics());
             if (plan.isPresent()) {
-                applyResult =
-                        Optional.of(new ApplyOperation(operationContext, stop, preflight(operation)).run(plan.get()));
+                applyResult = Optional.of(new ApplyOperation(operationContext, stop, preflight(operation))
+                        .readingBack(new UndisturbedReadBack())
+                        .run(plan.get()));
             } else {
                 planDiagnostics = attempt.diagnostics();
             }
@@ -446,6 +451,24 @@ public final class SimulationHarness implements AutoCloseable {
             LocalDirectory.deleteRecursively(dataDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The read-back of {@code skep apply}. Its requests meet no new faults, so that a seed keeps aiming at the same steps. */
+    private final class UndisturbedReadBack implements ReadBack {
+        @Override
+        public Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException {
+            Baseline baseline = undisturbed(() -> new ClusterReadBack(1).readBaseline(plan, context));
+            return reach -> undisturbed(() -> baseline.compare(reach));
+        }
+
+        private <T> T undisturbed(FanOut.Query<T> read) throws InterruptedException {
+            running = false;
+            try {
+                return read.get();
+            } finally {
+                running = true;
+            }
         }
     }
 

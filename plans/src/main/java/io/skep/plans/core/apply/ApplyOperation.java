@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
+import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
@@ -18,6 +19,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.state.StateLock;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +53,7 @@ public final class ApplyOperation {
     private final StopSignal stopSignal;
     private final Preflight preflight;
     private final String name;
+    private final ReadBack readBack;
 
     /** Creates an operation that skips the preflight checks. */
     public ApplyOperation(OperationContext context, StopSignal stopSignal) {
@@ -66,10 +70,21 @@ public final class ApplyOperation {
      * @param name what the lock and the journal call it, such as "destroy". After a kill, it decides whether an apply is advised.
      */
     public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight, String name) {
+        this(context, stopSignal, preflight, name, ReadBack.NONE);
+    }
+
+    private ApplyOperation(
+            OperationContext context, StopSignal stopSignal, Preflight preflight, String name, ReadBack readBack) {
         this.context = context;
         this.stopSignal = stopSignal;
         this.preflight = preflight;
         this.name = name;
+        this.readBack = readBack;
+    }
+
+    /** Returns a copy that reads back what it touched, for its result and the history. */
+    public ApplyOperation readingBack(ReadBack reader) {
+        return new ApplyOperation(context, stopSignal, preflight, name, reader);
     }
 
     /**
@@ -100,9 +115,18 @@ public final class ApplyOperation {
             staleCheck.checkSecrets(
                     new DeferredValues(context.resolver(), refresh.outputs()::get, context.redactor()::register));
             State state = withUpdates(stored, plan.metadata().stateUpdates());
-            checkPreflight(plan, state, refresh);
-            Execution execution = new Execution(plan, stored, state, refresh);
-            return execution.changesNothing() ? execution.checkConditions() : execution.run();
+            RefreshView view =
+                    new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+            try (BoundedReadBack watch = new BoundedReadBack(readBack, plan, view, stopSignal)) {
+                // The baseline is read during the preflight checks, except in a run that has to be deterministic.
+                if (context.parallelism() == 1) {
+                    watch.awaitBaseline();
+                }
+                checkPreflight(plan, state, refresh);
+                watch.awaitBaseline();
+                Execution execution = new Execution(plan, stored, state, refresh);
+                return execution.changesNothing() ? execution.checkConditions() : execution.run(watch);
+            }
         } catch (JournalWriter.WriteException e) {
             throw e.unwrap();
         }
@@ -216,16 +240,31 @@ public final class ApplyOperation {
 
         ApplyResult checkConditions() {
             List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
-            return new ApplyResult(state, List.of(), failures, List.of(), false, conditions.evaluateChecks());
+            return new ApplyResult(
+                    state, List.of(), failures, List.of(), false, conditions.evaluateChecks(), List.of());
         }
 
-        ApplyResult run() {
+        ApplyResult run(BoundedReadBack watch) {
             Journal journal = context.store().openJournal(stored, plan.topology(), PlanFile.checksum(plan, json));
             JournalWriter writer = recordStart(journal);
             PlanExecutor.ExecutionResult result = executeSteps(writer);
             recordEnd(writer, result);
+            List<RunFinding> findings = watch.findings(reach(result), context.redactor());
+            journal.report(findings);
             journal.close(writer.state());
-            return report(writer.state(), result);
+            return report(writer.state(), result, findings);
+        }
+
+        private ReadBack.Reach reach(PlanExecutor.ExecutionResult result) {
+            Set<String> completed = Set.copyOf(result.completed());
+            return new ReadBack.Reach(
+                    steps(result.started()::contains),
+                    steps(completed::contains),
+                    steps(id -> !result.started().contains(id)));
+        }
+
+        private List<PlannedStep> steps(Predicate<String> ids) {
+            return plan.steps().stream().filter(step -> ids.test(step.id())).toList();
         }
 
         private JournalWriter recordStart(Journal journal) {
@@ -288,7 +327,7 @@ public final class ApplyOperation {
             writer.append(last);
         }
 
-        private ApplyResult report(State after, PlanExecutor.ExecutionResult result) {
+        private ApplyResult report(State after, PlanExecutor.ExecutionResult result, List<RunFinding> findings) {
             List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
                     .map(entry -> new ApplyResult.Failure(
                             entry.step().id(),
@@ -307,7 +346,7 @@ public final class ApplyOperation {
                 warnings.addAll(conditions.evaluateChecks());
             }
             return new ApplyResult(
-                    after, result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
+                    after, result.completed(), failures, result.skipped(), wasInterrupted(result), warnings, findings);
         }
 
         private static boolean isComplete(PlanExecutor.ExecutionResult result) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.Advised;
 import io.skep.plans.failure.NextStep;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param skipped IDs of the steps that did not complete because an earlier step failed or the user stopped the apply
  * @param interrupted whether the user stopped the apply
  * @param warnings the warnings that {@code check} blocks produced after the apply
+ * @param findings what the {@link ReadBack} found, the most pressing first
  */
 public record ApplyResult(
         State state,
@@ -25,7 +27,8 @@ public record ApplyResult(
         List<Failure> failed,
         List<String> skipped,
         boolean interrupted,
-        List<Diagnostic> warnings) {
+        List<Diagnostic> warnings,
+        List<RunFinding> findings) {
 
     /**
      * A step that failed.
@@ -59,6 +62,7 @@ public record ApplyResult(
         failed = List.copyOf(failed);
         skipped = List.copyOf(skipped);
         warnings = List.copyOf(warnings);
+        findings = List.copyOf(findings);
     }
 
     /** Returns the convergence outcome that all failures share, if there is one. */

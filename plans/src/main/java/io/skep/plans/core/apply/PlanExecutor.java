@@ -45,6 +45,7 @@ final class PlanExecutor {
     // Guarded by the lock.
     private final StepQueue ready;
     private final Set<Thread> running = new HashSet<>();
+    private final Set<String> started = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
     private final List<StepOutcome.Failed> failed = new ArrayList<>();
     private final Set<Address> drainedHosts = new HashSet<>();
@@ -54,6 +55,7 @@ final class PlanExecutor {
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
     record ExecutionResult(
+            Set<String> started,
             List<String> completed,
             List<StepOutcome.Failed> failed,
             List<String> skipped,
@@ -106,7 +108,7 @@ final class PlanExecutor {
                 .map(PlannedStep::id)
                 .filter(id -> !finishedIds.contains(id))
                 .toList();
-        return new ExecutionResult(completed, failed, skipped, fatalError);
+        return new ExecutionResult(started, completed, failed, skipped, fatalError);
     }
 
     /**
@@ -228,6 +230,7 @@ final class PlanExecutor {
     }
 
     private void recordOutcome(StepOutcome outcome) {
+        started.add(outcome.step().id());
         switch (outcome) {
             case StepOutcome.Done finished -> {
                 completed.add(finished.step().id());

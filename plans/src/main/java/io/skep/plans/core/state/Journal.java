@@ -17,6 +17,9 @@ public interface Journal {
     /** Tells the history what this run is going to change. A store that keeps no history ignores it. */
     default void announce(List<RunChange> planned) {}
 
+    /** Tells the history what this run found when it read back. A store that keeps no history ignores it. */
+    default void report(List<RunFinding> findings) {}
+
     /** Appends entries in order, in a single write. */
     void append(List<JournalEntry> entries);
 

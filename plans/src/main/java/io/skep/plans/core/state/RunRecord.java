@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param locked whether the run held the state lock
  * @param ended empty if the run did not record its end
  * @param omittedChanges the number of changes beyond {@link #MAX_CHANGES}
+ * @param findings what the run found when it read back, the most pressing first; at most as many as changes
  */
 public record RunRecord(
         long serial,
@@ -22,7 +23,8 @@ public record RunRecord(
         Optional<Instant> ended,
         Outcome outcome,
         List<RunChange> changes,
-        int omittedChanges) {
+        int omittedChanges,
+        List<RunFinding> findings) {
 
     /** Bounds the size of a record. A new swarm of 500 hosts has about 1,500 changes. */
     public static final int MAX_CHANGES = 2000;
@@ -49,20 +51,35 @@ public record RunRecord(
     public RunRecord {
         omittedChanges += Math.max(0, changes.size() - MAX_CHANGES);
         changes = List.copyOf(changes.subList(0, Math.min(changes.size(), MAX_CHANGES)));
+        findings = List.copyOf(findings.subList(0, Math.min(findings.size(), MAX_CHANGES)));
     }
 
     /** Returns the record of a run that has just opened its journal. */
     public static RunRecord begin(long serial, RunOrigin origin, boolean locked, JournalEntry.Opened opened) {
         return new RunRecord(
-                serial, origin, opened.pid(), locked, opened.at(), Optional.empty(), Outcome.RUNNING, List.of(), 0);
+                serial,
+                origin,
+                opened.pid(),
+                locked,
+                opened.at(),
+                Optional.empty(),
+                Outcome.RUNNING,
+                List.of(),
+                0,
+                List.of());
     }
 
     public RunRecord withChanges(List<RunChange> planned) {
-        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, 0);
+        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, 0, findings);
+    }
+
+    public RunRecord withFindings(List<RunFinding> found) {
+        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, changes, omittedChanges, found);
     }
 
     public RunRecord withOutcome(Outcome newOutcome) {
-        return new RunRecord(serial, origin, pid, locked, started, ended, newOutcome, changes, omittedChanges);
+        return new RunRecord(
+                serial, origin, pid, locked, started, ended, newOutcome, changes, omittedChanges, findings);
     }
 
     /** Returns a copy with the outcome and the progress that the run's journal shows. */
@@ -76,6 +93,7 @@ public record RunRecord(
                 end,
                 progress.outcome(),
                 progress.applyTo(changes),
-                omittedChanges);
+                omittedChanges,
+                findings);
     }
 }

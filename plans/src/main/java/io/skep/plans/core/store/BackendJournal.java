@@ -4,6 +4,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunProgress;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
@@ -50,6 +51,11 @@ final class BackendJournal implements Journal {
     }
 
     @Override
+    public synchronized void report(List<RunFinding> findings) {
+        recorder.note(findings);
+    }
+
+    @Override
     public synchronized void append(List<JournalEntry> entries) {
         fence.checkHeld();
         appender.append(writer.encode(entries));
@@ -89,6 +95,10 @@ final class BackendJournal implements Journal {
         /** Notes entries that are in the journal. It writes nothing, so that steps do not wait for the history. */
         void observe(List<JournalEntry> entries) {
             entries.forEach(progress::add);
+        }
+
+        void note(List<RunFinding> findings) {
+            run = run.withFindings(findings);
         }
 
         void finish() {

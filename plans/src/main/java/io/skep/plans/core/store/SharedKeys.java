@@ -8,6 +8,7 @@ import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
@@ -106,6 +107,11 @@ public final class SharedKeys {
             @Override
             public void announce(List<RunChange> planned) {
                 journal.announce(planned);
+            }
+
+            @Override
+            public void report(List<RunFinding> findings) {
+                journal.report(findings);
             }
 
             @Override

@@ -30,7 +30,8 @@ public final class StateCodec {
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 
-    private static final ChecksummedDocument RUN_DOCUMENT = new ChecksummedDocument("run", List.of(), List.of());
+    private static final ChecksummedDocument RUN_DOCUMENT =
+            new ChecksummedDocument("run", List.of(run -> run.putArray("findings")), List.of());
 
     private final ResourceTypes types;
     private final StateEncryption encryption;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.backends.local.LocalBackend;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
@@ -55,7 +56,8 @@ class RunHistoryTest {
                                 List.of("image"),
                                 "",
                                 RunChange.Progress.FAILED)),
-                0);
+                0,
+                List.of());
     }
 
     @Test
@@ -68,9 +70,24 @@ class RunHistoryTest {
     }
 
     @Test
+    void reads_format_2() throws IOException, InterruptedException {
+        try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("run-2.json"))) {
+            backend.put("run-2.json", stored.readAllBytes());
+        }
+        RunFinding drained = RunFinding.about(
+                Address.of("host", "a"),
+                RunFinding.Verdict.UNMET,
+                RunFinding.Thing.NODE,
+                RunFinding.Happening.DRAINED,
+                "node a is still drained");
+
+        assertThat(store.history().find(2).runs()).containsExactly(fixture(2).withFindings(List.of(drained)));
+    }
+
+    @Test
     void a_record_of_a_newer_format_is_a_warning_that_hides_no_other_run() throws InterruptedException {
         store.history().write(fixture(1));
-        backend.put("run-2.json", "{\"format_version\": 2}".getBytes(StandardCharsets.UTF_8));
+        backend.put("run-2.json", "{\"format_version\": 3}".getBytes(StandardCharsets.UTF_8));
 
         RunHistory.Listing listing = store.history().newest(5);
 

@@ -40,6 +40,7 @@ public interface Invariant {
                 new RefusedEarly(),
                 new AccurateHealthReports(),
                 new ImpactIsUpperBound(),
+                new NoFalseAlarm(),
                 new VolumesComplete(),
                 new ProtectionHolds(),
                 new LossesGoLast());

@@ -1,0 +1,236 @@
+package io.skep.cli.readback;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.apply.ReadBack;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.core.state.RunFinding.Happening;
+import io.skep.plans.core.state.RunFinding.Thing;
+import io.skep.plans.core.state.RunFinding.Verdict;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.manager.Cluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * Reads back the running engines that an apply works on, and as much of the swarm as it can reach. It reads nothing for a plan that only
+ * adds things, and nothing from a machine that the plan deletes or powers off.
+ *
+ * @param parallelism the maximum number of concurrent reads
+ */
+public record ClusterReadBack(int parallelism) implements ReadBack {
+
+    private static final String SWARM = "swarm";
+
+    @Override
+    public Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException {
+        Footprint footprint = Footprint.of(plan.steps());
+        SortedSet<Address> hosts = hostsToRead(plan, context, footprint);
+        boolean readsSwarm = context.observed(Cluster.ADDRESS) instanceof Observed.Present
+                && (!hosts.isEmpty()
+                        || footprint.resources().stream()
+                                .anyMatch(address -> !(context.observed(address) instanceof Observed.Absent)));
+        SortedMap<Address, Entries> volumes = new TreeMap<>(context.outputs(Kinds.VOLUME));
+        Readings before = read(
+                hosts,
+                host -> HostSnapshot.read(context, host),
+                readsSwarm ? Optional.of(footprint) : Optional.empty(),
+                context);
+        return new Watch(plan, context, footprint, volumes, before)::compare;
+    }
+
+    @Override
+    public List<RunFinding> presume(Reach reach) {
+        return Stream.concat(StepFindings.of(reach).stream(), StepFindings.presumedDrained(reach).stream())
+                .toList();
+    }
+
+    private static SortedSet<Address> hostsToRead(Plan plan, ReadContext context, Footprint footprint) {
+        PlanEffects effects = plan.effects();
+        SortedSet<Address> hosts = new TreeSet<>(footprint.hosts());
+        footprint
+                .resources()
+                .forEach(resource -> holder(resource, context.outputs(resource)).ifPresent(hosts::add));
+        hosts.removeIf(host -> !runsEngine(context, host)
+                || effects.has(host.withoutDeposedSuffix(), Effect.DeletesMachine.class)
+                || effects.has(host, Effect.StopsMachine.class));
+        return hosts;
+    }
+
+    private static boolean runsEngine(ReadContext context, Address host) {
+        return context.observed(host.engine()) instanceof Observed.Present present
+                && EngineSpec.of(present.values()).running();
+    }
+
+    /** Returns the host that has the data, if the resource is a declared volume. */
+    private static Optional<Address> holder(Address resource, Entries outputs) {
+        return resource.is(Kinds.VOLUME) ? Values.textOf(outputs, "holder").map(Address::parse) : Optional.empty();
+    }
+
+    /** What was read at one moment, and a finding for each read that failed. */
+    private record Readings(
+            SortedMap<Address, HostSnapshot> hosts, Optional<SwarmSnapshot> swarm, List<RunFinding> unread) {}
+
+    private Readings read(
+            Set<Address> hosts,
+            FanOut.Read<Address, HostSnapshot, RemoteException> readHost,
+            Optional<Footprint> swarmScope,
+            ReadContext context)
+            throws InterruptedException {
+        SortedMap<Address, HostSnapshot> snapshots = new ConcurrentSkipListMap<>();
+        Map<Address, SwarmSnapshot> swarm = new ConcurrentSkipListMap<>();
+        List<Address> subjects = Stream.concat(swarmScope.stream().map(_ -> Cluster.ADDRESS), hosts.stream())
+                .toList();
+        List<Optional<RunFinding>> failures = FanOut.map(subjects, parallelism, subject -> {
+            try {
+                if (subject.equals(Cluster.ADDRESS)) {
+                    swarm.put(subject, SwarmSnapshot.read(context, swarmScope.orElseThrow()));
+                } else {
+                    snapshots.put(subject, readHost.of(subject));
+                }
+                return Optional.empty();
+            } catch (RemoteException e) {
+                return Optional.of(unread(subject, ErrorText.of(e)));
+            }
+        });
+        return new Readings(
+                snapshots,
+                Optional.ofNullable(swarm.get(Cluster.ADDRESS)),
+                failures.stream().flatMap(Optional::stream).toList());
+    }
+
+    private static RunFinding unread(Address subject, String reason) {
+        return subject.equals(Cluster.ADDRESS)
+                ? new RunFinding(
+                        Verdict.UNREAD, Thing.SWARM, SWARM, Happening.UNKNOWN, List.of(), "the swarm: " + reason)
+                : RunFinding.about(
+                        subject,
+                        Verdict.UNREAD,
+                        Thing.ENGINE,
+                        Happening.UNKNOWN,
+                        "engine on " + subject.label() + ": " + reason);
+    }
+
+    /** The baseline of one apply. */
+    private final class Watch {
+        private final Plan plan;
+        private final ReadContext context;
+        private final Footprint footprint;
+        private final SortedMap<Address, Entries> volumes;
+        private final Readings before;
+
+        Watch(
+                Plan plan,
+                ReadContext context,
+                Footprint footprint,
+                SortedMap<Address, Entries> volumes,
+                Readings before) {
+            this.plan = plan;
+            this.context = context;
+            this.footprint = footprint;
+            this.volumes = volumes;
+            this.before = before;
+        }
+
+        List<RunFinding> compare(Reach reach) throws InterruptedException {
+            List<RunFinding> findings = new ArrayList<>(StepFindings.of(reach));
+            findings.addAll(before.unread());
+            Readings after = readAgain(reach);
+            findings.addAll(after.unread());
+            if (after.swarm().isEmpty()) {
+                findings.addAll(StepFindings.presumedDrained(reach));
+            }
+            if (after.swarm().isPresent() || !after.hosts().isEmpty()) {
+                findings.addAll(differences(after, reach));
+            }
+            return findings;
+        }
+
+        /** A host that the apply never got to has nothing to tell. */
+        private Readings readAgain(Reach reach) throws InterruptedException {
+            Footprint untouched = Footprint.of(reach.notStarted());
+            Footprint started = Footprint.of(reach.started());
+            SortedSet<Address> hosts = new TreeSet<>(before.hosts().keySet());
+            hosts.removeIf(
+                    host -> untouched.hosts().contains(host) && !started.hosts().contains(host));
+            return read(
+                    hosts,
+                    host -> baselineOf(host).readAgain(context, host),
+                    before.swarm().map(_ -> footprint),
+                    context);
+        }
+
+        private HostSnapshot baselineOf(Address host) {
+            return Objects.requireNonNull(before.hosts().get(host));
+        }
+
+        private List<RunFinding> differences(Readings after, Reach reach) {
+            Expectation expected = new Expectation(plan, reach, volumesByName());
+            List<RunFinding> findings = new ArrayList<>(movedVolumes(expected));
+            Set<Address> restarted = new HashSet<>();
+            after.hosts().forEach((host, now) -> {
+                HostComparison comparison = new HostComparison(expected, host, baselineOf(host), now);
+                findings.addAll(comparison.findings());
+                if (comparison.engineWentDown()) {
+                    restarted.add(host);
+                }
+            });
+            after.swarm()
+                    .ifPresent(now -> findings.addAll(new SwarmComparison(
+                                    expected, before.swarm().orElseThrow(), now, footprint.hosts(), reach.isComplete())
+                            .findings(restarted)));
+            return findings;
+        }
+
+        private Map<String, Address> volumesByName() {
+            Map<String, Address> named = new HashMap<>();
+            volumes.forEach(
+                    (volume, outputs) -> Values.textOf(outputs, "name").ifPresent(name -> named.put(name, volume)));
+            return named;
+        }
+
+        /** A move records its new host once that host has confirmed that it holds the data. */
+        private List<RunFinding> movedVolumes(Expectation expected) {
+            List<RunFinding> findings = new ArrayList<>();
+            volumesByName().forEach((name, volume) -> {
+                Optional<String> from = holder(volume, volumes.getOrDefault(volume, Entries.NONE))
+                        .map(Address::label);
+                Optional<String> to = holder(volume, context.outputs(volume)).map(Address::label);
+                if (from.isPresent() && to.isPresent() && !from.equals(to) && expected.mayTakeVolume(name)) {
+                    findings.add(new RunFinding(
+                            Verdict.PLANNED,
+                            Thing.VOLUME,
+                            name,
+                            Happening.MOVED,
+                            List.of(from.get(), to.get()),
+                            "volume " + name + " moved from " + from.get() + " to " + to.get()));
+                }
+            });
+            findings.sort(Comparator.comparing(RunFinding::name));
+            return findings;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.skep.cli.readback;
+
+import io.skep.cli.impact.PlanImpact;
+import io.skep.plans.core.apply.ReadBack;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanIndex;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.TaskStop;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.impact.HostImpact;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a plan said that its apply might do, and what the steps that started worked on. */
+final class Expectation {
+
+    private final PlanIndex index;
+    private final PlanImpact impact;
+    private final Footprint started;
+    private final Map<String, Address> startedServices;
+    private final Map<String, Address> volumes;
+    private final Map<String, List<TaskStop>> taskStops = new HashMap<>();
+    private final Map<Address, HostImpact> hosts = new HashMap<>();
+    private final boolean movesNetworks;
+
+    /** Creates the expectation. {@code volumes} has the declared volumes that existed, by their names in Docker. */
+    Expectation(Plan plan, ReadBack.Reach reach, Map<String, Address> volumes) {
+        this.index = new PlanIndex(plan);
+        this.impact = PlanImpact.of(plan);
+        this.started = Footprint.of(reach.started());
+        this.startedServices = started.byName(Kinds.SERVICE);
+        this.volumes = volumes;
+        this.movesNetworks = !started.byName(Kinds.NETWORK).isEmpty();
+        impact.services()
+                .forEach(service -> taskStops
+                        .computeIfAbsent(
+                                ObjectNames.dockerName(service.service().withoutDeposedSuffix()),
+                                _ -> new ArrayList<>())
+                        .addAll(service.effects()));
+        impact.hosts().forEach(host -> hosts.put(host.host(), host));
+    }
+
+    PlanEffects effects() {
+        return index.effects();
+    }
+
+    HostImpact impactOn(Address host) {
+        return hosts.getOrDefault(host, HostImpact.untouched(host));
+    }
+
+    boolean mayRestartEngine(Address host) {
+        return effects().has(host, Effect.EngineDown.class);
+    }
+
+    /** Returns whether the impact names the end of a service's task on a host. */
+    boolean mayStopTask(SwarmService service, Optional<Address> host) {
+        List<TaskStop> stops = taskStops.getOrDefault(service.name(), List.of());
+        boolean interrupted = host.filter(this::mayInterrupt).isPresent();
+        if (stops.isEmpty()) {
+            return interrupted && !impact.swarm().complete();
+        }
+        // When a surge ends, the swarm chooses which task stops.
+        return interrupted || service.startsFirst() || !stops.equals(List.of(TaskStop.RESCHEDULE));
+    }
+
+    boolean mayInterrupt(Address host) {
+        Address current = host.withoutDeposedSuffix();
+        return effects().interrupts(current)
+                || index.change(host) instanceof Change.Delete
+                || index.change(current) instanceof Change.Replace;
+    }
+
+    boolean mayTakeVolume(String name) {
+        return Stream.ofNullable(volumes.get(name))
+                .anyMatch(volume -> effects().has(volume, Effect.ErasesData.class)
+                        || impact.volumes().stream()
+                                .anyMatch(moved -> moved.address().equals(volume.toString())));
+    }
+
+    /** Returns whether the plan leaves a host's node drained on purpose. */
+    boolean keepsDrained(Address host) {
+        return index.spec(host.node())
+                        .flatMap(spec -> Values.textOf(spec, "availability"))
+                        .equals(Optional.of("drain"))
+                || effects().on(host.node(), Effect.DrainsNode.class).stream()
+                        .anyMatch(drain -> drain.purpose() == DrainPurpose.AVAILABILITY);
+    }
+
+    boolean hasWorkedOn(Address resource) {
+        return started.resources().contains(resource);
+    }
+
+    boolean hasWorkedOnHost(Address host) {
+        return started.hosts().contains(host);
+    }
+
+    boolean hasWorkedOnVolume(String name) {
+        return Stream.ofNullable(volumes.get(name)).anyMatch(this::hasWorkedOn);
+    }
+
+    /** A step that replaces a network updates the services on it. */
+    boolean mayHaveUpdated(String service) {
+        return startedServices.containsKey(service) || movesNetworks;
+    }
+
+    /** Returns whether a step has set a service's number of replicas, which an autoscaler may also do. */
+    boolean hasScaled(String service) {
+        return Stream.ofNullable(startedServices.get(service))
+                .flatMap(address -> index.differences(address).stream())
+                .anyMatch(difference -> difference.path().equals("replicas"));
+    }
+}

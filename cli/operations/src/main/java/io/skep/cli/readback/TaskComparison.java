@@ -1,0 +1,142 @@
+package io.skep.cli.readback;
+
+import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.core.state.RunFinding.Happening;
+import io.skep.plans.core.state.RunFinding.Thing;
+import io.skep.plans.core.state.RunFinding.Verdict;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.NodeView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the tasks of a swarm before and after an apply. Tasks end for many reasons, so an end that the impact does not name counts
+ * against the apply only if there is a sign that a step caused it. Has no side effects.
+ *
+ * @param restartedHosts the hosts that a step worked on, and whose engines were seen to restart or stop
+ */
+record TaskComparison(Expectation expected, SwarmSnapshot before, SwarmSnapshot after, Set<Address> restartedHosts) {
+
+    private static final int MAX_NAMES = 8;
+
+    /** Returns a finding for each service and each verdict on its ended tasks. */
+    List<RunFinding> findings() {
+        List<RunFinding> findings = new ArrayList<>();
+        for (SwarmService service : before.services().values()) {
+            Map<String, SwarmTask> now = new HashMap<>();
+            after.tasksOf(service.name()).forEach(task -> now.put(task.id(), task));
+            SortedMap<Verdict, List<SwarmTask>> ended = new TreeMap<>();
+            for (SwarmTask task : before.runningTasksOf(service.name())) {
+                Optional<SwarmTask> later = Optional.ofNullable(now.get(task.id()));
+                if (later.filter(SwarmTask::runsAsDesired).isEmpty()) {
+                    ended.computeIfAbsent(judge(service, task, later), _ -> new ArrayList<>())
+                            .add(task);
+                }
+            }
+            ended.forEach((verdict, tasks) -> findings.add(describe(service.name(), verdict, tasks)));
+        }
+        return findings;
+    }
+
+    private Verdict judge(SwarmService service, SwarmTask task, Optional<SwarmTask> later) {
+        Optional<Address> host = before.hostOf(task.nodeId());
+        boolean engineRestarted = host.filter(restartedHosts::contains).isPresent();
+        boolean exited =
+                later.filter(ended -> ended.hasFailed() || ended.isComplete()).isPresent();
+        if (exited && !engineRestarted && host.filter(expected::mayInterrupt).isEmpty()) {
+            return Verdict.UNRELATED;
+        } else if (expected.mayStopTask(service, host)) {
+            return Verdict.PLANNED;
+        } else if (engineRestarted) {
+            return Verdict.UNPLANNED;
+        }
+        return !wasDoomed(service, task)
+                        && (stepChangedService(service) || stepChangedNode(task) || stepTookVolume(task))
+                ? Verdict.UNPLANNED
+                : Verdict.UNRELATED;
+    }
+
+    /** Returns whether a fault explains the end of a task, or something that an earlier run had set going. */
+    private boolean wasDoomed(SwarmService service, SwarmTask task) {
+        return service.hasUnfinishedUpdate()
+                || service.surgeReplicas() > 0
+                || before.node(task.nodeId())
+                        .filter(node -> !node.isReady() || node.availability().equals("drain"))
+                        .isPresent()
+                || after.node(task.nodeId()).filter(NodeView::isDown).isPresent();
+    }
+
+    private boolean stepChangedService(SwarmService former) {
+        Optional<SwarmService> now =
+                after.service(former.name()).filter(service -> service.id().equals(former.id()));
+        boolean redeployed = now.filter(service -> service.template().equals(former.template()))
+                .isEmpty();
+        boolean shrunk = now.flatMap(SwarmService::replicas).orElse(0L)
+                < former.replicas().orElse(0L);
+        return (redeployed && expected.mayHaveUpdated(former.name())) || (shrunk && expected.hasScaled(former.name()));
+    }
+
+    private boolean stepChangedNode(SwarmTask task) {
+        Function<NodeView, List<Object>> settings = node -> List.of(node.availability(), node.role(), node.labels());
+        return before.hostOf(task.nodeId()).filter(expected::hasWorkedOnHost).isPresent()
+                && !before.node(task.nodeId())
+                        .map(settings)
+                        .equals(after.node(task.nodeId()).map(settings));
+    }
+
+    private boolean stepTookVolume(SwarmTask task) {
+        return task.template().mounts().stream().anyMatch(mount -> expected.hasWorkedOnVolume(mount.source()));
+    }
+
+    private RunFinding describe(String service, Verdict verdict, List<SwarmTask> ended) {
+        Set<String> formerIds =
+                before.runningTasksOf(service).stream().map(SwarmTask::id).collect(Collectors.toSet());
+        List<SwarmTask> started = after.runningTasksOf(service).stream()
+                .filter(task -> !formerIds.contains(task.id()))
+                .toList();
+        List<String> from = hostsOf(ended, before);
+        List<String> to = hostsOf(started, after);
+        String tasks = Wording.count(ended.size(), "task");
+        String where = " on " + Wording.list(from, MAX_NAMES);
+        Function<Happening, RunFinding> finding = event -> new RunFinding(
+                verdict,
+                Thing.SERVICE,
+                service,
+                event,
+                from,
+                "service " + service
+                        + switch (event) {
+                            case REMOVED -> " was removed, with " + tasks + where;
+                            case RESTARTED -> ": " + tasks + " restarted" + where;
+                            case MOVED ->
+                                ": " + tasks + " stopped" + where + ", and " + started.size() + " started on "
+                                        + Wording.list(to, MAX_NAMES);
+                            default -> ": " + tasks + " stopped" + where;
+                        });
+        if (after.service(service).isEmpty()) {
+            return finding.apply(Happening.REMOVED);
+        } else if (started.isEmpty()) {
+            return finding.apply(Happening.STOPPED);
+        }
+        return finding.apply(to.containsAll(from) ? Happening.RESTARTED : Happening.MOVED);
+    }
+
+    private static List<String> hostsOf(List<SwarmTask> tasks, SwarmSnapshot swarm) {
+        return tasks.stream()
+                .map(task -> swarm.nameOf(task.nodeId()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}
