@@ -92,8 +92,8 @@ public final class ImpactView {
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
                 new Topic("Engines restarted without a drain", true, restarts(impact)),
-                new Topic("Containers that are no tasks, and are interrupted", true, hosts.containers(false)),
-                new Topic("Nodes that this topology does not manage, and interrupts", true, hosts.otherSwarms()),
+                new Topic("Standalone containers that are interrupted", true, hosts.containers(false)),
+                new Topic("Interrupted nodes that this topology does not manage", true, hosts.otherSwarms()),
                 new Topic(
                         "Hosts that were not read",
                         true,
