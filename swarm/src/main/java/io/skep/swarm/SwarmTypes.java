@@ -4,7 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
-import io.skep.plans.core.model.Step;
+import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.bind.BindSourcesAroundServices;
@@ -69,7 +69,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -83,19 +82,19 @@ public final class SwarmTypes {
     /**
      * Returns the resource types {@code swarm node legacy_swarm config_network network secret config volume image node_images service}.
      *
-     * @param engineChecks returns the steps that verify a node's engine after a reboot
+     * @param outageSteps the steps that a node's engine needs around an outage
      */
-    public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup) {
-        return resources(engineChecks, builderSetup, _ -> false);
+    public static List<ResourceType> resources(OutageSteps outageSteps, BuilderSetup builderSetup) {
+        return resources(outageSteps, builderSetup, _ -> false);
     }
 
     /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
     public static List<ResourceType> resources(
-            Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
+            OutageSteps outageSteps, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
         SwarmTeardown teardown = new SwarmTeardown(deletesMachines);
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes(), teardown),
-                new NodeType(engineChecks, teardown),
+                new NodeType(outageSteps, teardown),
                 new LegacyType(),
                 new ConfigNetworkType(),
                 new NetworkType(),

@@ -31,6 +31,7 @@ import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.rehearsal.CopyContext;
@@ -58,7 +59,15 @@ import java.util.TreeSet;
 
 /** The {@code host} resource type, which exposes any driver as a resource. */
 public final class HostType
-        implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Capabilities.Provided, Rehearsable {
+        implements ResourceType,
+                Pinning,
+                Listing,
+                Importing,
+                Diffing,
+                Naming,
+                Capabilities.Sequencing,
+                Capabilities.Provided,
+                Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.HOST;
@@ -76,6 +85,7 @@ public final class HostType
     }
 
     private final HostRefresher refresher;
+    private final OutageSteps outageSteps;
 
     /** Creates a type that replaces a host whenever its address changes. */
     public HostType() {
@@ -84,6 +94,12 @@ public final class HostType
 
     /** Creates a type that keeps a host whose machine it recognizes at a new address, or under another driver. */
     public HostType(MachineIdentity identity) {
+        this(identity, OutageSteps.NONE);
+    }
+
+    /** Creates a type that also surrounds the reboot of a host outside the swarm with the steps that its engine needs. */
+    public HostType(MachineIdentity identity, OutageSteps outageSteps) {
+        this.outageSteps = outageSteps;
         this.refresher = new HostRefresher(identity);
     }
 
@@ -333,6 +349,10 @@ public final class HostType
         boolean pending = context.isPending(update.address());
         List<String> paths = update.differences().stream().map(Difference::path).toList();
         List<Step> steps = new ArrayList<>();
+        OutageSteps around = outageStepsOf(update.address(), context);
+        if (restartsHost(update)) {
+            steps.addAll(around.beforeReboot(update.address()));
+        }
         if (pending || !paths.equals(List.of(HostSpec.HOST_KEY_REPLACED))) {
             CreateHost create = createStep(update.address(), update.after());
             steps.add(create);
@@ -343,7 +363,30 @@ public final class HostType
         if (pending || paths.contains(HostSpec.HOST_KEY_REPLACED)) {
             steps.addAll(hostKeySteps(update.address(), update.after()));
         }
+        if (pending
+                || restartsHost(update)
+                || context.dependencies(update.address()).stream()
+                        .anyMatch(dependency -> restartsVm(update, context.change(dependency)))) {
+            steps.addAll(around.afterReturn(update.address()));
+        }
         return steps;
+    }
+
+    @Override
+    public List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependency, PlanContext context) {
+        return restartsVm(change, dependency)
+                ? outageStepsOf(change.address(), context).beforeReboot(change.address())
+                : List.of();
+    }
+
+    private static boolean restartsVm(Change.Update host, Change dependency) {
+        return BackingVm.of(host.after()).flatMap(vm -> vm.restart(dependency)).isPresent();
+    }
+
+    /** A node has these steps itself, around its drain. */
+    private OutageSteps outageStepsOf(Address host, PlanContext context) {
+        boolean hasOnlyEngine = context.isStored(host.engine()) && !context.isStored(host.node());
+        return hasOnlyEngine ? outageSteps : OutageSteps.NONE;
     }
 
     private static List<Step> hostKeySteps(Address address, Entries after) {

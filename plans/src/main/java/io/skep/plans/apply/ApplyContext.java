@@ -1,5 +1,6 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -9,6 +10,7 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,6 +55,11 @@ public interface ApplyContext extends ReadContext {
      * resumed after a crash.
      */
     String stepId();
+
+    /** Returns the effects that the plan declares for the running step. Outside a step there are none. */
+    default List<Effect> declaredEffects() {
+        return List.of();
+    }
 
     /** Returns the directory for downloads that all of the user's topologies share, or empty if nothing may be cached. */
     default Optional<Path> cacheDirectory() {

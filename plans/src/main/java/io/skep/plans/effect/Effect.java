@@ -32,6 +32,7 @@ public sealed interface Effect {
             Map.entry("interrupts-users", InterruptsUsers.class),
             Map.entry("removes-object", RemovesObject.class),
             Map.entry("updates-provider-object", UpdatesProviderObject.class),
+            Map.entry("hides-data", HidesData.class),
             Map.entry("erases-data", ErasesData.class));
 
     /** Returns what the effect acts on: a host for engines and machines, a node for memberships, and otherwise the resource. */
@@ -52,7 +53,7 @@ public sealed interface Effect {
         return switch (this) {
             case RestartsEngine _, StopsEngine _, RestartsMachine _, StopsMachine _, DeletesMachine _ -> true;
             case ReconfiguresHost _, AnnouncesDrain _, DrainsNode _, InterruptsNode _, DemotesManager _ -> true;
-            case InterruptsUsers _, ErasesData _ -> true;
+            case InterruptsUsers _, HidesData _, ErasesData _ -> true;
             case StopsTasks stop -> stop.cause() == TaskStop.REMOVE || stop.cause() == TaskStop.REPLACE;
             case StartsEngine _, StartsMachine _, EndsMembership _, JoinsSwarm _, PromotesNode _, UpdatesNode _ ->
                 false;
@@ -131,6 +132,9 @@ public sealed interface Effect {
 
     /** Lets a provider change its object in place. skep cannot know what that interrupts. */
     record UpdatesProviderObject(Address subject) implements Effect {}
+
+    /** Makes a host's engine start without the images that it has. Their files stay, and the previous settings bring them back. */
+    record HidesData(Address subject) implements Effect {}
 
     /** Deletes data for good. */
     record ErasesData(Address subject, LossKind kind) implements Effect {}

@@ -14,6 +14,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.DockerGroup;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -78,6 +79,7 @@ record EngineRefresher(
         }
         List<String> paths = new ArrayList<>(EngineFiles.READ_PATHS);
         paths.add(Rootless.MARKER_FILE);
+        paths.add(EngineDowntime.RESTART_MARKER);
         ReadOnlyConnection snapshot = host.prefetch(queries, paths);
         HostFacts.readThrough(host, snapshot);
         return snapshot;
@@ -96,9 +98,7 @@ record EngineRefresher(
                         target.stored().isEmpty() && status.needsRestart() ? EngineSpec.TRUE : Value.NOTHING)
                 .with(
                         EngineSpec.INTERRUPTED_CHANGE,
-                        target.stored().isPresent() && status.isOperational() && files.awaitRestart(host, status)
-                                ? EngineSpec.TRUE
-                                : Value.NOTHING)
+                        status.isOperational() && isInterrupted(host, status, files) ? EngineSpec.TRUE : Value.NOTHING)
                 .with(EngineSpec.VERSION, observedVersion(status))
                 .with(EngineSource.ATTRIBUTE, observedSource(host))
                 .with(EngineSpec.PATCH_LEVEL, observedPatchLevel(host))
@@ -134,6 +134,17 @@ record EngineRefresher(
                         EngineOutputs.clearRollbackReason(outputs(status, files, host), target.outputs()),
                         target.outputs(),
                         status));
+    }
+
+    /** Returns whether an earlier apply has left a restart to do that no other difference may show. */
+    private boolean isInterrupted(ReadOnlyConnection host, EngineStatus status, EngineFiles files)
+            throws RemoteException, InterruptedException {
+        boolean unfinishedInstall = target.pending()
+                && (status.needsRestart() || status.installIncomplete())
+                && status.daemon()
+                        .filter(running -> requested.allowsVersion(running.version()))
+                        .isPresent();
+        return unfinishedInstall || files.awaitRestart(host, status) || EngineDowntime.isRestartDue(host, status);
     }
 
     private Entries outputs(EngineStatus status, EngineFiles files, ReadOnlyConnection host)

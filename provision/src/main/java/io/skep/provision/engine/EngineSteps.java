@@ -9,6 +9,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.ChangeEngineUser;
@@ -55,19 +56,45 @@ public final class EngineSteps {
     private EngineSteps() {}
 
     static List<Step> create(Change.Create create, PlanContext context) {
-        return provisionSteps(
-                create.address(), create.after(), observedValues(context, create.address()), ChangeScope.NEW);
+        Address address = create.address();
+        return provisionSteps(address, create.after(), observedValues(context, address), ChangeScope.NEW).stream()
+                .map(step -> step instanceof ConfigureEngine configure ? takingOver(configure, create, context) : step)
+                .toList();
+    }
+
+    /** Where the plan has seen that a host has no engine, the installation records what a leftover file holds. */
+    private static Step takingOver(ConfigureEngine step, Change.Create create, PlanContext context) {
+        Address address = create.address();
+        Change host = context.change(address.host());
+        if (host instanceof Change.NoOp && context.observed(address) instanceof Observed.Absent) {
+            return step;
+        }
+        Entries found = host instanceof Change.Replace ? Entries.NONE : observedValues(context, address);
+        // An interrupted first apply has stored its spec, whether or not it got to write it.
+        Set<String> written =
+                create.resumed() ? OriginalSettings.sharedNames(context.storedSpec(address), found) : Set.of();
+        return step.withSpec(OriginalSettings.withTakeovers(step.spec(), written, found, create.resumed()));
     }
 
     static List<Step> update(Change.Update update, PlanContext context) {
-        return updateSteps(update, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
+        Address address = update.address();
+        Set<String> managed =
+                OriginalSettings.settingsOf(context.storedSpec(address)).keySet();
+        Entries settings = context.isStored(address)
+                ? OriginalSettings.withTakeovers(update.after(), managed, update.before(), context.isPending(address))
+                : update.after();
+        return updateSteps(
+                update, settings, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
     }
 
     /**
      * Returns only the steps that the differences require. An update without differences resumes an interrupted change
      * and gets all steps.
+     *
+     * @param settings the spec for the step that configures the engine
      */
-    private static List<Step> updateSteps(Change.Update update, String nodeAddress, String previousVersion) {
+    private static List<Step> updateSteps(
+            Change.Update update, Entries settings, String nodeAddress, String previousVersion) {
         List<Difference> differences = update.differences();
         Set<EnginePart> parts = differences.stream().allMatch(INTERRUPTED::equals)
                 ? EnumSet.allOf(EnginePart.class)
@@ -88,6 +115,7 @@ public final class EngineSteps {
                 && EngineSpec.of(update.before()).running()
                 && differences.stream().anyMatch(EnginePart::requiresRestart);
         return steps.stream()
+                .map(step -> step instanceof ConfigureEngine configure ? configure.withSpec(settings) : step)
                 .map(step -> drained && step instanceof ConfigureEngine configure && isRollbackDetectable(configure)
                         ? new ConfigureDrainedEngine(
                                 configure.address(),

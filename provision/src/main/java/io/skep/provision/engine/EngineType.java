@@ -48,7 +48,9 @@ import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.RecordContainers;
 import io.skep.provision.engine.step.RestartForSettings;
+import io.skep.provision.engine.step.StartContainers;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.engine.step.UpdateDockerGroup;
@@ -369,6 +371,8 @@ public final class EngineType
                 Map.entry("ConfigureEngine", ConfigureEngine.class),
                 Map.entry("ConfigureDrainedEngine", ConfigureDrainedEngine.class),
                 Map.entry("CheckContainerStart", CheckContainerStart.class),
+                Map.entry("RecordContainers", RecordContainers.class),
+                Map.entry("StartContainers", StartContainers.class),
                 Map.entry("PreloadImages", PreloadImages.class),
                 Map.entry("RestartForSettings", RestartForSettings.class),
                 Map.entry("PatchSystem", PatchSystem.class),

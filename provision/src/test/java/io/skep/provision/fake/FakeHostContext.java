@@ -2,6 +2,7 @@ package io.skep.provision.fake;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.PreflightContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -29,6 +30,7 @@ public final class FakeHostContext implements PreflightContext {
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
+    private boolean declaresRestarts = true;
     private Ownership ownership = new Ownership("test", "lineage");
     private Optional<Path> cacheDirectory = Optional.empty();
 
@@ -72,6 +74,21 @@ public final class FakeHostContext implements PreflightContext {
     /** Sets the observed state of a resource. */
     public void setObserved(Address address, Observed state) {
         observed.put(address, state);
+    }
+
+    /** Runs steps as under a plan that declares no effect. Otherwise they may restart every engine. */
+    public FakeHostContext withoutEffects() {
+        declaresRestarts = false;
+        return this;
+    }
+
+    @Override
+    public List<Effect> declaredEffects() {
+        return declaresRestarts
+                ? hosts.keySet().stream()
+                        .<Effect>map(Effect.RestartsEngine::new)
+                        .toList()
+                : List.of();
     }
 
     /** Changes the step ID, as a new apply would. */

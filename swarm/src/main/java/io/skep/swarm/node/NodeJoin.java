@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -38,14 +39,14 @@ import java.util.Optional;
 record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns the steps for a node that is not in the state. An interrupted run may already have started its join. */
-    List<Step> steps() {
-        List<Step> steps = membershipSteps();
+    List<Step> steps(OutageSteps outageSteps) {
+        List<Step> steps = membershipSteps(outageSteps);
         steps.addAll(stepsAfterFirstJoin());
         steps.addAll(stepsAfterLastJoin());
         return steps;
     }
 
-    private List<Step> membershipSteps() {
+    private List<Step> membershipSteps(OutageSteps outageSteps) {
         List<Step> steps = new ArrayList<>();
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
@@ -56,6 +57,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         steps.addAll(OnlyManagerAddress.stepsBeforeJoin(address, context));
         steps.addAll(wasJoinedAsManager() ? joinAndDemoteSteps() : joinSteps());
         if (needsUpgradeCheck()) {
+            steps.addAll(outageSteps.afterReturn(address));
             steps.add(NodeUpdate.upgradeCheck(address, context));
             steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_RETURN, address, RunHook.RESTART));
         }

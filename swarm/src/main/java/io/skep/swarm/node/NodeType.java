@@ -18,6 +18,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -62,7 +63,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
@@ -117,21 +117,21 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         }
     };
 
-    private final Function<Address, List<Step>> engineChecks;
+    private final OutageSteps outageSteps;
     private final SwarmTeardown teardown;
 
     /**
      * Creates the type.
      *
-     * @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them
+     * @param outageSteps the steps that a node's engine needs around an outage; another module defines them
      */
-    public NodeType(Function<Address, List<Step>> engineChecks) {
-        this(engineChecks, SwarmTeardown.NEVER);
+    public NodeType(OutageSteps outageSteps) {
+        this(outageSteps, SwarmTeardown.NEVER);
     }
 
     /** Creates the type, for plans that may abandon the swarm. */
-    public NodeType(Function<Address, List<Step>> engineChecks, SwarmTeardown teardown) {
-        this.engineChecks = engineChecks;
+    public NodeType(OutageSteps outageSteps, SwarmTeardown teardown) {
+        this.outageSteps = outageSteps;
         this.teardown = teardown;
     }
 
@@ -242,7 +242,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     @Override
     public List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependency, PlanContext context) {
-        return new NodeUpdate(change, context).stepsBefore(dependency);
+        return new NodeUpdate(change, context).stepsBefore(dependency, outageSteps);
     }
 
     /** Apart from its images, a node depends only on its host, its engine and the swarm. */
@@ -253,12 +253,12 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return new NodeJoin(create.address(), create.after(), context).steps();
+        return new NodeJoin(create.address(), create.after(), context).steps(outageSteps);
     }
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return new NodeUpdate(update, context).steps(engineChecks.apply(update.address()));
+        return new NodeUpdate(update, context).steps(outageSteps);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -46,7 +47,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     /** Returns the steps that run before one of the node's dependencies is changed. */
-    List<Step> stepsBefore(Change dependency) {
+    List<Step> stepsBefore(Change dependency, OutageSteps outageSteps) {
         Address address = change.address();
         boolean notInState = context.change(address) instanceof Change.Create;
         if (dependency.address().equals(Cluster.ADDRESS)) {
@@ -73,6 +74,9 @@ record NodeUpdate(Change.Update change, PlanContext context) {
             steps.add(new SnapshotServices(address));
             steps.addAll(unlockKeyCheck());
             steps.addAll(hooks(HookEvent.BEFORE_DRAIN, RunHook.RESTART));
+            if (dependency.address().is(Kinds.HOST)) {
+                steps.addAll(outageSteps.beforeReboot(address));
+            }
             steps.add(new DrainForUpgrade(
                     address, SwarmSpec.desired(context).upgrade().surge()));
         } else if (reloadsWithAutolock(dependency)) {
@@ -108,12 +112,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                                 .isEmpty());
     }
 
-    /**
-     * Returns the steps of the update itself.
-     *
-     * @param engineChecks the steps that prove that the node's engine works
-     */
-    List<Step> steps(List<Step> engineChecks) {
+    /** Returns the steps of the update itself. */
+    List<Step> steps(OutageSteps outageSteps) {
         Address address = change.address();
         Entries after = change.after();
         List<Step> steps = new ArrayList<>();
@@ -122,7 +122,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         }
         steps.addAll(OnlyManagerAddress.updateSteps(change, context));
         if (needsEngineCheck()) {
-            steps.addAll(engineChecks);
+            steps.addAll(outageSteps.checks(address));
         }
         NodeSpec before = NodeSpec.of(change.before());
         if (NodeSpec.of(after).isManager() && before.role().is(NodeSpec.WORKER)) {
@@ -135,6 +135,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         }
         steps.add(new ApplyNodeSettings(address, after, OwnerLabels.removedLabels(change.differences())));
         if (needsUpgradeCheck() || mayOweReturnHooks()) {
+            steps.addAll(outageSteps.afterReturn(address));
             steps.add(upgradeCheck(address, context));
             steps.addAll(returnHooks(RunHook.RESTART));
         } else if (before.isDrained()) {

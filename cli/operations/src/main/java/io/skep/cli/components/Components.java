@@ -43,7 +43,7 @@ import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.rules.PreloadsBeforeServices;
-import io.skep.provision.engine.step.CheckContainerStart;
+import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.setting.HostSettings;
@@ -108,10 +108,9 @@ public record Components(
         types.add(new HookType());
         types.addAll(ProviderType.all());
         types.add(new CloudInitType());
-        types.add(new HostType(NodeIdentity::isStoredNode));
+        types.add(new HostType(NodeIdentity::isStoredNode, new EngineOutageSteps()));
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources(
-                node -> List.of(new CheckContainerStart(node)), InstallBuildx::before, Components::deletesMachines));
+        types.addAll(SwarmTypes.resources(new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
 

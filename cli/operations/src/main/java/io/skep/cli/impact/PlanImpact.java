@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param hosts the hosts on which the plan reaches things that are not its resources, or may do so
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
  * @param providerUpdates the resources that a provider changes in place, with effects that skep cannot know
+ * @param hiddenImages the hosts whose engine may start without the images that it has
  */
 public record PlanImpact(
         List<List<Drain>> drains,
@@ -37,7 +38,8 @@ public record PlanImpact(
         Optional<QuorumMargin> quorum,
         List<PermanentLoss> losses,
         List<VolumeImpact> volumes,
-        List<Address> providerUpdates) {
+        List<Address> providerUpdates,
+        List<Address> hiddenImages) {
 
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
@@ -67,7 +69,8 @@ public record PlanImpact(
                 QuorumMargin.of(index),
                 PermanentLoss.of(effects, swarm, hosts),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),
-                List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)));
+                List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)),
+                List.copyOf(effects.subjects(Effect.HidesData.class)));
     }
 
     /** Returns whether a host's node is drained, and comes back on the same machine. A server that leaves has restarts of its own. */
@@ -114,6 +117,7 @@ public record PlanImpact(
                 && losses.isEmpty()
                 && volumes.isEmpty()
                 && providerUpdates.isEmpty()
+                && hiddenImages.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }
 }

@@ -76,7 +76,7 @@ record Example(Path directory, String name) {
         return new Lab(name);
     }
 
-    private void write(String text) {
+    void write(String text) {
         try {
             Files.writeString(directory.resolve("main.hcl"), text);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.Redactor;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -14,12 +15,19 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /** The {@link io.skep.plans.apply.ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
-record StepContext(RefreshView view, Redactor revealed, String plannedStepId, Step step, Supplier<String> detachedId)
+record StepContext(
+        RefreshView view,
+        Redactor revealed,
+        String plannedStepId,
+        Step step,
+        List<Effect> declaredEffects,
+        Supplier<String> detachedId)
         implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */

@@ -156,7 +156,8 @@ final class StepRunner {
     }
 
     private Entries runWithRetries(PlannedStep planned) throws RemoteException, InterruptedException {
-        StepContext context = new StepContext(view, revealed, planned.id(), planned.step(), () -> detachedId(planned));
+        StepContext context = new StepContext(
+                view, revealed, planned.id(), planned.step(), planned.effects(), () -> detachedId(planned));
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         while (true) {

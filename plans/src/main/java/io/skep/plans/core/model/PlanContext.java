@@ -41,6 +41,11 @@ public interface PlanContext {
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
 
+    /** Returns the spec that the state holds for a resource. */
+    default Entries storedSpec(Address address) {
+        return Entries.NONE;
+    }
+
     /** Returns the outputs that the state holds for a resource. */
     default Entries storedOutputs(Address address) {
         return Entries.NONE;

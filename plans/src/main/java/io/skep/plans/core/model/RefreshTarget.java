@@ -13,8 +13,15 @@ import java.util.stream.Stream;
  * A resource to read, with its desired spec and its stored spec. At least one of the two is present.
  *
  * @param outputs the stored outputs; empty if the resource is not in the state
+ * @param pending whether an earlier apply started to change the resource and is not known to have finished
  */
-public record RefreshTarget(Address address, Optional<Entries> desired, Optional<Entries> stored, Entries outputs) {
+public record RefreshTarget(
+        Address address, Optional<Entries> desired, Optional<Entries> stored, Entries outputs, boolean pending) {
+
+    /** Creates a target that no apply has left unfinished. */
+    public RefreshTarget(Address address, Optional<Entries> desired, Optional<Entries> stored, Entries outputs) {
+        this(address, desired, stored, outputs, false);
+    }
 
     /** Returns the spec that identifies the object to read: the stored one if present, otherwise the desired one. */
     public Entries spec() {

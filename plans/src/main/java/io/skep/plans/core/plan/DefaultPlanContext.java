@@ -160,6 +160,11 @@ final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public Entries storedSpec(Address address) {
+        return inputs.stored(address).map(ResourceState::spec).orElse(Entries.NONE);
+    }
+
+    @Override
     public Entries storedOutputs(Address address) {
         return inputs.stored(address).map(ResourceState::outputs).orElse(Entries.NONE);
     }

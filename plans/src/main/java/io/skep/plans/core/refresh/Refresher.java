@@ -336,7 +336,8 @@ public final class Refresher {
                                     .map(known -> (Entries) recall(found.spec(), known, known))
                                     .orElse(found.spec()))
                             .map(Refresher::withoutOwner),
-                    stored.map(ResourceState::outputs).orElse(Entries.NONE));
+                    stored.map(ResourceState::outputs).orElse(Entries.NONE),
+                    stored.filter(ResourceState::isPending).isPresent());
         }
 
         /** Puts the desired secrets in place of their stored digests, because a type reads by the stored spec. */

@@ -148,13 +148,24 @@ public final class DaemonSettings {
         return RELOADABLE_KEYS.containsAll(keys);
     }
 
+    /** Returns the new file with an empty list or false for each such key that only the old one has. */
+    static ObjectNode withRemovedKeysEmpty(ObjectNode before, ObjectNode after) {
+        ObjectNode result = after.deepCopy();
+        for (String key : before.propertyNames()) {
+            if (!after.has(key) && RELOADABLE_KEYS.contains(key)) {
+                result.set(key, before.path(key).isArray() ? result.arrayNode() : result.booleanNode(false));
+            }
+        }
+        return result;
+    }
+
     private static void putIfChanged(ObjectNode file, String key, JsonNode value) {
         if (!file.path(key).equals(value)) {
             file.set(key, value);
         }
     }
 
-    private static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries removedSettings) {
+    static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries removedSettings) {
         if (desired.isEmpty() && removedSettings.entries().isEmpty()) {
             return;
         }

@@ -121,6 +121,10 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
                 .isEmpty();
     }
 
+    public EngineFiles withDaemonJson(ObjectNode content) {
+        return new EngineFiles(content, environmentFile, tls);
+    }
+
     /** Reads the files from a host. */
     public static EngineFiles read(ReadOnlyConnection connection, String hostName)
             throws RemoteException, InterruptedException {

@@ -1,22 +1,17 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.Command;
-import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
-import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,9 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the host's name, for messages
  */
 public record EngineHost(ApplyContext context, Address engine, Connection connection, String name) {
-
-    /** The restart scripts exit alike when the engine fails and when they give up on it, which takes at least this long. */
-    private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(30);
 
     public static EngineHost of(ApplyContext context, Address engine) throws RemoteException, InterruptedException {
         Address host = engine.host();
@@ -41,6 +33,14 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
 
     public EngineStatus readStatus() throws RemoteException, InterruptedException {
         return EngineStatus.read(connection);
+    }
+
+    /** Reads the status, these files and those of an {@link EngineDowntime} in one round trip. */
+    public ReadOnlyConnection prefetchStatus(String... paths) throws RemoteException, InterruptedException {
+        return connection.prefetch(
+                List.of(EngineStatus.COMMAND),
+                Stream.concat(EngineDowntime.READ_PATHS.stream(), Stream.of(paths))
+                        .toList());
     }
 
     public EngineSnapshot snapshot() throws RemoteException, InterruptedException {
@@ -85,68 +85,17 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
                         .orElse(managesTls ? TlsFiles.NONE : current.tls()));
     }
 
-    /** Starts or restarts the engine. Returns the problem if it does not come up as the spec describes. */
-    public Optional<String> restartAndVerify(EngineSpec spec) throws RemoteException, InterruptedException {
-        return restartAndVerify(spec, false);
-    }
-
     /**
-     * Starts or restarts the engine. Returns the problem if it does not come up as the spec describes.
-     *
-     * @param reopenSockets whether to reopen the engine's sockets because their addresses have changed
+     * Makes the engine reload the files that were just written, and returns whether it did. A reload ignores a key that the file no
+     * longer has, so such a key has an empty value meanwhile.
      */
-    public Optional<String> restartAndVerify(EngineSpec spec, boolean reopenSockets)
-            throws RemoteException, InterruptedException {
-        Optional<String> problem = restart(spec, reopenSockets);
-        return problem.isPresent() ? problem : checkHealth(readStatus(), spec);
-    }
-
-    /** Starts or restarts the engine, and returns the problem if it does not respond. The caller must check its health. */
-    public Optional<String> restart(EngineSpec spec, boolean reopenSockets)
-            throws RemoteException, InterruptedException {
-        ServiceControl service = service();
-        if (spec.isRootless() && spec.dataRoot().known().isPresent()) {
-            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(
-                    spec.dataRoot().known().get())));
-        }
-        Instant start = context.now();
-        CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());
-        Duration waited = Duration.between(start, context.now());
-        if (!output.isSuccess() && waited.compareTo(TimeLimits.scale(SHORTEST_START_LIMIT)) >= 0) {
-            return Optional.of("it was not up after " + waited.toSeconds() + " s " + TimeLimits.HINT + ". Its log: "
-                    + readFailureLog());
-        }
-        if (!output.isSuccess() && !output.stdout().isBlank()) {
-            return Optional.of(
-                    "its socket could not be opened: " + output.stdout().strip());
-        }
-        if (!output.isSuccess()) {
-            // If systemd refused to start the unit at all, the journal holds only lines of earlier runs.
-            Optional<String> refusal = output.stderr()
-                    .lines()
-                    .filter(line -> line.startsWith("Failed to restart "))
-                    .findFirst();
-            return refusal.isPresent() ? refusal : Optional.of(readFailureLog());
-        }
-        return Optional.empty();
-    }
-
-    private CommandResult runRestart(Command restart) throws RemoteException, InterruptedException {
-        try {
-            return connection.run(restart);
-        } catch (RemoteException e) {
-            if (e.retryable() || !e.isOutcomeUnknown()) {
-                throw e;
-            }
-            throw RemoteException.outcomeUnknown(
-                            name + ": Docker Engine did not start " + TimeLimits.within(restart.timeout())
-                                    + ". It may still be starting",
-                            e)
-                    .advising(
-                            NextStep.manual(
-                                    "Read the engine's log on " + name + "; with systemd, run `journalctl -u docker`."),
-                            TimeLimits.raise());
-        }
+    public boolean reload(EngineFiles after, EngineFiles before) throws RemoteException, InterruptedException {
+        EngineFiles interim =
+                after.withDaemonJson(DaemonSettings.withRemovedKeysEmpty(before.daemonJson(), after.daemonJson()));
+        interim.write(connection, after);
+        boolean reloaded = connection.run(service().reload()).isSuccess();
+        after.write(connection, interim);
+        return reloaded;
     }
 
     /**
@@ -192,41 +141,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public String readFailureLog() throws RemoteException, InterruptedException {
         return String.join(
                 "; ",
-                EngineService.failureReasons(
-                        connection.query(service().journal()).stdout()));
-    }
-
-    /**
-     * Restores the previous files, restarts or stops the engine, and returns the error to throw.
-     *
-     * @param reason why the engine does not work with the new files
-     * @param restart whether to restart the engine with the previous files; false after a first installation, which
-     *     leaves it stopped
-     * @param reopenSockets whether the listen addresses may differ from those in the previous files
-     */
-    public UserError rollBack(String reason, boolean restart, boolean reopenSockets)
-            throws RemoteException, InterruptedException {
-        EngineFiles.requireSuccess(connection.run(EngineFiles.RESTORE));
-        NextStep advice = reason.contains(TimeLimits.HINT)
-                ? TimeLimits.raise()
-                : NextStep.manual("Correct the engine's settings.");
-        if (!restart) {
-            connection.run(service().stop());
-            return new UserError(
-                    name + ": Docker Engine does not start with these settings: " + reason
-                            + ". The settings were rolled back",
-                    advice);
-        }
-        boolean recovered = connection
-                .run(reopenSockets ? service().reopen() : service().restart())
-                .isSuccess();
-        return new UserError(
-                name + ": Docker Engine does not work with the new settings: " + reason
-                        + ". The previous settings were restored, "
-                        + (recovered
-                                ? "and the engine is running with them"
-                                : "but the engine does not start with them either: " + readFailureLog()),
-                advice);
+                EngineLog.failureReasons(connection.query(service().journal()).stdout()));
     }
 
     /** Returns the engine's outputs. */

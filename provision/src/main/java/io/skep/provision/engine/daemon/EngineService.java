@@ -5,11 +5,9 @@ import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
-import java.util.List;
 
 /**
- * Provides the commands that start, restart and reload the engine's systemd service, and explains why it failed to
- * start.
+ * Provides the commands that start, restart and reload the engine's systemd service.
  */
 public final class EngineService {
 
@@ -86,26 +84,5 @@ public final class EngineService {
                 done
                 exit 1
                 """));
-    }
-
-    /** Returns up to three lines of the journal that explain why the engine did not start. */
-    static List<String> failureReasons(String journal) {
-        List<String> errors = journal.lines()
-                .map(String::strip)
-                .filter(line -> line.contains("level=fatal")
-                        || line.contains("failed to start daemon")
-                        || line.contains("unable to configure the Docker daemon")
-                        || line.contains("level=error")
-                        || line.startsWith("Status: "))
-                .map(line -> line.replaceFirst("^time=\\S+ level=\\S+ (msg=)?", ""))
-                .distinct()
-                .toList();
-        List<String> lines = errors.isEmpty()
-                ? journal.lines()
-                        .map(String::strip)
-                        .filter(line -> !line.isEmpty())
-                        .toList()
-                : errors;
-        return lines.subList(Math.max(0, lines.size() - 3), lines.size());
     }
 }

@@ -17,6 +17,8 @@ public record EngineSnapshot(ReadOnlyConnection reader, String name) {
     public static EngineSnapshot of(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
         List<String> paths = new ArrayList<>(EngineFiles.READ_PATHS);
         paths.add(Rootless.MARKER_FILE);
+        paths.add(OriginalSettings.RECORD);
+        paths.addAll(EngineDowntime.READ_PATHS);
         ReadOnlyConnection reader =
                 host.prefetch(List.of(EngineStatus.COMMAND, HostFacts.COMMAND, HostSetup.COMMAND), paths);
         HostFacts.readThrough(host, reader);

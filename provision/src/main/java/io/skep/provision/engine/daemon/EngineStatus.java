@@ -100,6 +100,18 @@ public record EngineStatus(
         return daemon.filter(running -> running.components().contains("runc")).isPresent();
     }
 
+    /** Returns whether the engine responds and has containers, running or not. */
+    public boolean hasContainers() {
+        return daemon.filter(running -> running.containers() > 0).isPresent();
+    }
+
+    /** Returns whether the engine responds, and has containers or is in a swarm. */
+    public boolean isInUse() {
+        return hasContainers()
+                || daemon.filter(running -> !running.swarmState().equals("inactive"))
+                        .isPresent();
+    }
+
     /**
      * Returns whether the binary was replaced while the old version is still running. Debian's packages do not restart
      * the engine.

@@ -19,6 +19,7 @@ import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.EnvironmentFile;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -33,6 +34,7 @@ import io.skep.provision.engine.step.EngineProblem;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.SettingsChange;
+import io.skep.provision.engine.step.StorageChange;
 import io.skep.provision.engine.step.UpdateDockerGroup;
 import io.skep.provision.facts.HostFacts;
 import java.util.ArrayList;
@@ -137,7 +139,14 @@ record EngineCheck(
         EngineFiles before = snapshot.files();
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> asConfigureStep(step).stream()).findFirst();
-        EngineFiles after = configure.isPresent() ? desiredFiles(host, status, before, known, configure.get()) : before;
+        EngineFiles after = configure.isPresent()
+                ? OriginalSettings.giveBack(
+                        host,
+                        snapshot.reader(),
+                        desiredFiles(host, status, before, known, configure.get()),
+                        spec,
+                        configure.get().removedSettings())
+                : before;
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
@@ -151,6 +160,9 @@ record EngineCheck(
                 checkVersionAvailable(host, desired);
             }
             return;
+        }
+        if (hasStep(ChangeEngineUser.class) && !isUnknown(spec.get(EngineSpec.ROOTLESS))) {
+            ChangeEngineUser.checkNothingHidden(host, status, desired);
         }
         boolean restarts = installs
                 || hasStep(PatchSystem.class)
@@ -174,7 +186,7 @@ record EngineCheck(
             DockerGroup.checkUsersExist(host, new TreeSet<>(desired.users().known()));
         }
         if (!hasStep(ChangeEngineUser.class)) {
-            ConfigureEngine.checkNoDataLoss(host.name(), status, before, after);
+            StorageChange.check(host, change, installs);
         }
         if (problems.stream().noneMatch(EngineProblem::fatal)) {
             if (installs) {
@@ -182,6 +194,14 @@ record EngineCheck(
             } else if (status.isOperational() && before.environmentFile().equals(after.environmentFile())) {
                 checkLogSettings(host, before.daemonJson(), after.daemonJson()).ifPresent(problems::add);
             }
+        }
+        if (configure.isPresent() && problems.stream().noneMatch(EngineProblem::fatal)) {
+            // Once the engine's first step has begun, the state counts the new settings as skep's, written or not.
+            OriginalSettings.record(
+                    host,
+                    snapshot.reader(),
+                    before.daemonJson(),
+                    resolveKnown(configure.get().spec()));
         }
     }
 

@@ -5,6 +5,8 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.DaemonValidation;
 import io.skep.provision.engine.daemon.DockerGroup;
+import io.skep.provision.engine.daemon.EngineContents;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -46,7 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SimulatedEngine {
 
     private static final Pattern LOAD_COMMAND = Pattern.compile("docker load -q -i ([^;]+);");
-    private static final Map<String, String> REMOVALS = EngineFiles.PATHS.stream()
+    private static final Map<String, String> REMOVALS = Stream.concat(
+                    EngineFiles.PATHS.stream(), Stream.of(EngineDowntime.RESTART_MARKER))
             .collect(Collectors.toMap(path -> TlsFiles.removeCommand(path).line(), path -> path));
     private static final CommandResult SUCCESS = new CommandResult(0, "", "");
     private static final CommandResult FAILURE = new CommandResult(1, "", "");
@@ -415,6 +418,7 @@ public final class SimulatedEngine {
         static Optional<CommandResult> respond(Command command, Supplier<Optional<ObjectNode>> daemon) {
             String line = command.line();
             if (line.equals(HostSetup.COMMAND.line())
+                    || line.startsWith(EngineContents.COMMAND.line())
                     || line.contains("apt install --download-only")
                     || line.contains("--print-uris")) {
                 return Optional.of(SUCCESS);

@@ -10,6 +10,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineContents;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * Prepares a host to run its engine as the spec's rootless user, or as root. This step precedes the installation, so
  * that root's engine never starts on a rootless host. It stops an engine that runs as a different user, and later steps
  * start the new one. Each user's engine has its own images and containers, so the step fails if the running engine has
- * containers or is in a swarm.
+ * containers or volumes, or is in a swarm.
  */
 public record ChangeEngineUser(Address address, Entries spec) implements StepOnHost {
 
@@ -55,6 +56,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
         EngineStatus status = host.readStatus();
         if (userChanges) {
             failIfBlocked(host, user, findObstacles(host, status, desired));
+            checkNothingHidden(host, status, desired);
         }
         if (user.isPresent()) {
             installRootlessTools(host, status, desired);
@@ -113,6 +115,29 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
                             + ". The engine was not changed",
                     NextStep.manual("Fix the cause."));
         }
+    }
+
+    /** Fails if the engine has containers or volumes that the spec's user would not see. The swarm's tasks do not count. */
+    public static void checkNothingHidden(EngineHost host, EngineStatus status, EngineSpec desired)
+            throws RemoteException, InterruptedException {
+        if (status.daemon().isEmpty()
+                || desired.rootlessUser().require().equals(Rootless.readUser(host.connection()))) {
+            return;
+        }
+        EngineContents contents = EngineContents.read(host.connection(), Optional.empty());
+        List<String> obstacles = new ArrayList<>();
+        if (!contents.containers().isEmpty()) {
+            obstacles.add("it has containers that would no longer be available ("
+                    + StorageChange.abbreviate(contents.containers()) + ")");
+        }
+        if (!contents.volumes().isEmpty()) {
+            obstacles.add("it has volumes that would no longer be available ("
+                    + StorageChange.abbreviate(contents.volumes()) + ")");
+        }
+        if (!obstacles.isEmpty()) {
+            obstacles.add("save their data and remove them first");
+        }
+        failIfBlocked(host, desired.rootlessUser().require(), obstacles);
     }
 
     /** Returns a command that prints the owner of a directory, or nothing if it does not exist. */

@@ -10,6 +10,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
@@ -17,6 +18,7 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.SwarmStateFiles;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
@@ -42,6 +44,10 @@ public record ConfigureEngine(
     /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries removedSettings) {
         this(address, spec, removedSettings, false);
+    }
+
+    public ConfigureEngine withSpec(Entries other) {
+        return new ConfigureEngine(address, other, removedSettings, renewCertificate);
     }
 
     @Override
@@ -71,10 +77,17 @@ public record ConfigureEngine(
 
     private Entries configure(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Entries resolved = context.resolve(spec);
-        EngineSpec desired = EngineSpec.of(resolved);
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
+        return EngineDowntime.around(
+                host, snapshot.reader(), status, downtime -> configure(host, snapshot, status, downtime));
+    }
+
+    private Entries configure(EngineHost host, EngineSnapshot snapshot, EngineStatus status, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
+        ApplyContext context = host.context();
+        Entries resolved = context.resolve(spec);
+        EngineSpec desired = EngineSpec.of(resolved);
         if (!status.installed()) {
             throw new UserError(host.name() + ": Docker Engine is no longer installed");
         }
@@ -84,7 +97,13 @@ public record ConfigureEngine(
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
         boolean awaitsRestart = before.awaitRestart(host.connection(), status);
-        EngineFiles after = host.desiredFiles(before, resolved, removedSettings, renewCertificate || awaitsRestart);
+        EngineFiles after = OriginalSettings.giveBack(
+                host,
+                snapshot.reader(),
+                host.desiredFiles(before, resolved, removedSettings, renewCertificate || awaitsRestart),
+                resolved,
+                removedSettings);
+        OriginalSettings.record(host, snapshot.reader(), before.daemonJson(), resolved);
         boolean unchanged = after.equals(before) && !status.changePending();
         if (unchanged
                 && status.isOperational()
@@ -99,17 +118,18 @@ public record ConfigureEngine(
                         .isPresent()) {
             SwarmStateFiles.check(host, before);
         }
-        checkNoDataLoss(host.name(), status, before, after);
+
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
+        StorageChange.check(host, change, false);
         checkPreconditions(change, awaitsRestart);
         if (unchanged) {
-            Optional<String> problem = host.restartAndVerify(desired, tls.isPresent());
+            Optional<String> problem = downtime.restartAndVerify(desired, tls.isPresent());
             if (problem.isPresent()) {
                 throw new UserError(host.name() + ": Docker Engine is not running as configured: " + problem.get());
             }
             return host.outputs(desired);
         }
-        apply(host, change, desired, awaitsRestart);
+        apply(host, downtime, change, desired, awaitsRestart);
         return host.outputs(desired);
     }
 
@@ -128,22 +148,27 @@ public record ConfigureEngine(
         }
     }
 
-    private static void apply(EngineHost host, SettingsChange change, EngineSpec desired, boolean awaitsRestart)
+    private static void apply(
+            EngineHost host, EngineDowntime downtime, SettingsChange change, EngineSpec desired, boolean awaitsRestart)
             throws RemoteException, InterruptedException {
         EngineStatus status = change.status();
         EngineFiles before = change.before();
         EngineFiles after = change.after();
+        boolean restarts = awaitsRestart || !change.isReloadable();
+        if (restarts) {
+            downtime.checkDeclared();
+        }
         host.write(after, before);
         CommandResult validation = host.connection().run(EngineService.VALIDATE);
         if (!validation.isSuccess()) {
-            throw rollBackRejected(host, status, awaitsRestart, validation.stdout());
+            throw rollBackRejected(host, downtime, status, awaitsRestart, validation.stdout());
         }
-        if (awaitsRestart || !change.isReloadable() || !tryReload(host, status)) {
+        if (restarts || !tryReload(host, change)) {
             host.context().progress("restarting the engine");
             boolean reopenSockets = awaitsRestart || after.tls().needsSocketReopen(before.tls());
-            Optional<String> problem = host.restartAndVerify(desired, reopenSockets);
+            Optional<String> problem = downtime.restartAndVerify(desired, reopenSockets);
             if (problem.isPresent()) {
-                throw host.rollBack(problem.get(), true, reopenSockets);
+                throw downtime.rollBack(problem.get(), true, reopenSockets);
             }
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
@@ -153,13 +178,12 @@ public record ConfigureEngine(
      * Reloads the engine and returns false if it must be restarted instead. The plan showed no restart, so a failed
      * reload falls back to one only if the engine has no containers and is not in a swarm.
      */
-    private static boolean tryReload(EngineHost host, EngineStatus status)
+    private static boolean tryReload(EngineHost host, SettingsChange change)
             throws RemoteException, InterruptedException {
-        if (host.connection().run(host.service().reload()).isSuccess()) {
+        if (host.reload(change.after(), change.before())) {
             return true;
         }
-        if (status.daemon().filter(running -> running.containers() > 0).isEmpty()
-                && !PreviousEngine.isInSwarm(status)) {
+        if (!change.status().isInUse()) {
             return false;
         }
         String reason = host.readFailureLog();
@@ -175,49 +199,16 @@ public record ConfigureEngine(
      * engine only needs its previous files restored.
      */
     private static UserError rollBackRejected(
-            EngineHost host, EngineStatus status, boolean awaitsRestart, String reason)
+            EngineHost host, EngineDowntime downtime, EngineStatus status, boolean awaitsRestart, String reason)
             throws RemoteException, InterruptedException {
         if (awaitsRestart || !status.isOperational()) {
-            return host.rollBack(reason.strip(), true, awaitsRestart);
+            downtime.begin();
+            return downtime.rollBack(reason.strip(), true, awaitsRestart);
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
         return new UserError(
                 host.name() + ": Docker Engine rejected the new settings: " + reason.strip()
                         + ". The previous settings were restored, and the engine was not restarted.",
                 NextStep.manual("Correct the engine's settings."));
-    }
-
-    /**
-     * Fails if the change would lose containers or the swarm membership, which happens when an engine starts with a
-     * different data root or storage driver.
-     */
-    public static void checkNoDataLoss(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
-        status.daemon().ifPresent(running -> {
-            boolean storageChanges = differs(after, "data-root", running.dataRoot())
-                    || differs(after, "storage-driver", running.storageDriver())
-                    || (before.daemonJson().has("data-root")
-                            && !after.daemonJson().has("data-root"))
-                    || changesRemapping(running.dataRoot(), before, after);
-            boolean swarmMember = !running.swarmState().equals("inactive");
-            if (storageChanges && (swarmMember || running.containers() > 0)) {
-                throw new UserError(host + ": the engine stores "
-                        + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
-                        + running.storageDriver()
-                        + "). Changing data_root, storage_driver or userns-remap would lose that data. "
-                        + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
-            }
-        });
-    }
-
-    /** An engine that remaps its users keeps its data in the subdirectory {@code UID.GID} of its data root. */
-    private static boolean changesRemapping(String rootInUse, EngineFiles before, EngineFiles after) {
-        String remap = after.daemonJson().path("userns-remap").asString("");
-        return !remap.equals(before.daemonJson().path("userns-remap").asString(""))
-                && (!remap.isEmpty() || rootInUse.matches(".*/\\d+\\.\\d+"));
-    }
-
-    private static boolean differs(EngineFiles files, String key, String inUse) {
-        String configured = files.daemonJson().path(key).asString("");
-        return !configured.isEmpty() && !configured.equals(inUse);
     }
 }

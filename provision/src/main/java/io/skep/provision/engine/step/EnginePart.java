@@ -6,9 +6,11 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.spec.EngineSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -33,6 +35,7 @@ public enum EnginePart {
             return BINARIES;
         }
         return switch (attribute) {
+            case EngineSpec.RESTART_DUE -> BINARIES;
             case EngineSpec.PATCH_LEVEL -> SYSTEM;
             case EngineSpec.RESTARTS_FOR -> HOST_SETTINGS;
             case EngineSpec.ON_DESTROY -> STATE_ONLY;
@@ -57,18 +60,74 @@ public enum EnginePart {
     /** Returns the effects of the step that changes this part of an engine. */
     List<Effect> effects(Address engine, PlanContext context) {
         Address host = engine.host();
-        if (!isRunning(engine, context)) {
-            return List.of(new Effect.StartsEngine(host));
+        List<Difference> differences = context.differences(engine);
+        List<Effect> effects = new ArrayList<>();
+        boolean unread = isUnread(engine, context);
+        if (!unread && !isRunning(engine, context)) {
+            effects.add(new Effect.StartsEngine(host));
+        } else if (unread
+                || differences.stream().anyMatch(this::restartsFor)
+                || restartsForNewSettings(engine, context)) {
+            effects.add(
+                    this == SYSTEM || this == HOST_SETTINGS
+                            ? new Effect.RestartsMachine(host)
+                            : new Effect.RestartsEngine(host));
         }
-        boolean restarts = context.differences(engine).stream()
-                .anyMatch(difference -> of(topLevelAttribute(difference)) == this && requiresRestart(difference));
-        if (!restarts) {
-            return List.of();
+        boolean sameMachine = !(context.change(host) instanceof Change.Replace);
+        if (this == SETTINGS && sameMachine && differences.stream().anyMatch(EnginePart::hidesImages)) {
+            effects.add(new Effect.HidesData(host));
         }
-        return List.of(
-                this == SYSTEM || this == HOST_SETTINGS
-                        ? new Effect.RestartsMachine(host)
-                        : new Effect.RestartsEngine(host));
+        return effects;
+    }
+
+    /** An interrupted change may have been one of any part, except that a patch level is read from the host. */
+    private boolean restartsFor(Difference difference) {
+        String attribute = topLevelAttribute(difference);
+        return attribute.equals(EngineSpec.INTERRUPTED_CHANGE)
+                ? this != SYSTEM
+                : of(attribute) == this && requiresRestart(difference);
+    }
+
+    /** The host settings of an engine that is not in the state induce no difference. */
+    private boolean restartsForNewSettings(Address engine, PlanContext context) {
+        return this == HOST_SETTINGS
+                && context.change(engine) instanceof Change.Create create
+                && context.dependencies(engine).stream()
+                        .filter(setting -> EngineSpec.of(create.after())
+                                .restartsFor()
+                                .contains(setting.block().toString()))
+                        .anyMatch(setting -> !(context.change(setting) instanceof Change.NoOp));
+    }
+
+    /** Returns whether a host that may be in use could not be asked about an engine that skep has never seen. */
+    private static boolean isUnread(Address engine, PlanContext context) {
+        Address host = engine.host();
+        return context.change(engine) instanceof Change.Create
+                && context.observed(engine) instanceof Observed.Unreachable
+                && !context.observed(host).isStopped()
+                && !context.isPending(host)
+                && !(context.change(host) instanceof Change.Replace);
+    }
+
+    /** Returns whether the engine may look for its images in another place after this difference is applied. */
+    private static boolean hidesImages(Difference difference) {
+        String path = difference.path();
+        if (path.equals("options[\"features\"]")) {
+            return !imageStore(difference.before()).equals(imageStore(difference.after()));
+        }
+        return Set.of(
+                                "data_root",
+                                "storage_driver",
+                                EngineSpec.ROOTLESS,
+                                EngineSpec.OPTIONS,
+                                "options[\"userns-remap\"]")
+                        .contains(path)
+                || (path.startsWith("options[\"features\"]") && path.contains(StorageChange.IMAGE_STORE_FEATURE));
+    }
+
+    /** Features that are not known yet may select either store. */
+    private static Value imageStore(Value features) {
+        return features instanceof Entries known ? known.get(StorageChange.IMAGE_STORE_FEATURE) : features;
     }
 
     /** Returns whether the engine that a step will find ran when the plan was made. A replaced host has another one. */

@@ -11,6 +11,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
@@ -18,6 +19,7 @@ import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.LogLimit;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -29,6 +31,7 @@ import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -74,37 +77,38 @@ public record InstallEngine(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
+        EngineSnapshot snapshot = host.snapshot();
+        EngineStatus before = snapshot.status();
+        return EngineDowntime.around(
+                host, snapshot.reader(), before, downtime -> installAndVerify(host, snapshot, before, downtime));
+    }
+
+    private Entries installAndVerify(
+            EngineHost host, EngineSnapshot snapshot, EngineStatus before, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
+        ApplyContext context = host.context();
         Entries resolved = context.resolve(spec);
         EngineSpec desired = EngineSpec.of(resolved);
         Optional<String> version = desired.version().known();
-        EngineSnapshot snapshot = host.snapshot();
-        EngineStatus before = snapshot.status();
         EngineStatus after = before;
         boolean alreadyInstalled = !isRequired(host, before, desired);
         if (!alreadyInstalled) {
+            downtime.checkDeclared();
             checkNoSnap(host, before);
             HostFacts facts = host.facts();
             EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
             if (!before.installed()) {
-                if (!desired.isRootless() && snapshot.isRootless()) {
-                    // An interrupted run may have prepared the host for a rootless engine.
-                    Rootless.disable(host);
-                    snapshot = host.snapshot();
-                }
-                Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
-                tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
-                EngineFiles currentFiles = snapshot.files();
-                Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(currentFiles))
-                        ? resolved
-                        : LogLimit.withDefault(resolved, currentFiles.daemonJson());
-                host.write(
-                        host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()),
-                        currentFiles);
+                writeInitialSettings(host, snapshot, before, resolved);
             }
             try {
-                install(new VersionChangeCheck(host, snapshot.reader(), before, desired), installer, facts, version);
+                install(
+                        new VersionChangeCheck(host, snapshot.reader(), before, desired),
+                        downtime,
+                        installer,
+                        facts,
+                        version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -130,16 +134,44 @@ public record InstallEngine(
             boolean swarmMember = PreviousEngine.isInSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                after = verifyRunning(host, after, desired, !before.installed());
+                after = verifyRunning(host, downtime, after, desired, !before.installed());
                 previousEngine.checkMembership(after);
             } catch (UserError e) {
                 if (!canRollBack) {
                     throw e;
                 }
-                return previousEngine.rollBack(resolved, e, !nodeAddress.isEmpty());
+                return previousEngine.rollBack(downtime, resolved, e, !nodeAddress.isEmpty());
             }
         }
         return EngineOutputs.clearRollbackReason(host.outputs(desired, after), context.outputs(address));
+    }
+
+    private static void writeInitialSettings(
+            EngineHost host, EngineSnapshot first, EngineStatus before, Entries resolved)
+            throws RemoteException, InterruptedException {
+        EngineSpec desired = EngineSpec.of(resolved);
+        EngineSnapshot snapshot = first;
+        if (!desired.isRootless() && snapshot.isRootless()) {
+            // An interrupted run may have prepared the host for a rootless engine.
+            Rootless.disable(host);
+            snapshot = host.snapshot();
+        }
+        Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
+        if (tls.isPresent()) {
+            tls.get().check(host.name(), host.facts(), false);
+        }
+        EngineFiles current = snapshot.files();
+        if (!current.daemonJson().isEmpty() && !before.changePending()) {
+            OriginalSettings.record(
+                    host,
+                    snapshot.reader(),
+                    current.daemonJson(),
+                    OriginalSettings.withTakeovers(resolved, Set.of(), Entries.NONE, false));
+        }
+        Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(current))
+                ? resolved
+                : LogLimit.withDefault(resolved, current.daemonJson());
+        host.write(host.desiredFiles(current, initialSpec, Entries.NONE, before.changePending()), current);
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
@@ -250,7 +282,11 @@ public record InstallEngine(
     }
 
     private static void install(
-            VersionChangeCheck versionChange, EngineInstaller installer, HostFacts facts, Optional<String> version)
+            VersionChangeCheck versionChange,
+            EngineDowntime downtime,
+            EngineInstaller installer,
+            HostFacts facts,
+            Optional<String> version)
             throws RemoteException, InterruptedException {
         EngineHost host = versionChange.host();
         uploadFile(host, installer);
@@ -259,6 +295,7 @@ public record InstallEngine(
             if (cached.isInstallable()) {
                 versionChange.check(cached.versionToInstall());
                 cached.deliverFromCache(host, "share");
+                downtime.begin();
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
                 }
@@ -269,6 +306,7 @@ public record InstallEngine(
         updated.checkAvailable(host.name());
         versionChange.check(updated.versionToInstall());
         updated.deliverFromCache(host, "share-anew");
+        downtime.begin();
         CommandResult result = runDetached(host, "install-anew", updated.installCommand());
         if (!result.isSuccess()) {
             throw new RemoteException(
@@ -286,12 +324,12 @@ public record InstallEngine(
 
     /** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
     private static EngineStatus verifyRunning(
-            EngineHost host, EngineStatus status, EngineSpec desired, boolean firstInstall)
+            EngineHost host, EngineDowntime downtime, EngineStatus status, EngineSpec desired, boolean firstInstall)
             throws RemoteException, InterruptedException {
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
         Optional<String> version = desired.version().known();
         boolean restarts = !status.isOperational() || status.needsRestart();
-        Optional<String> problem = restarts ? host.restart(expected, false) : host.checkHealth(status, expected);
+        Optional<String> problem = restarts ? downtime.restart(expected, false) : host.checkHealth(status, expected);
         EngineStatus verified = status;
         if (restarts && problem.isEmpty()) {
             // A manager reports its status only once it has found its leader. The container starts in the meantime.
@@ -301,12 +339,12 @@ public record InstallEngine(
         }
         if (problem.isPresent() && expected.listenAddress().isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
-            problem = host.restartAndVerify(expected, true);
+            problem = downtime.restartAndVerify(expected, true);
             verified = problem.isEmpty() ? host.readStatus() : verified;
         }
         if (problem.isPresent()) {
             throw firstInstall
-                    ? host.rollBack(problem.get(), false, false)
+                    ? downtime.rollBack(problem.get(), false, false)
                     : new UserError(host.name() + ": Docker Engine is not running correctly: " + problem.get());
         }
         String running = verified.daemon().map(EngineStatus.Running::version).orElse("");

@@ -7,11 +7,14 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
@@ -43,19 +46,31 @@ public record PatchSystem(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         EngineSpec desired = EngineSpec.of(context.resolve(spec));
+
         String level = desired.patchLevel().require().orElse("");
-        if (SystemPatches.readLevel(host.connection()).equals(level)) {
-            return Entries.NONE;
-        }
+        ReadOnlyConnection reader = host.prefetchStatus(SystemPatches.LEVEL_FILE);
+        EngineStatus status = EngineStatus.read(reader);
+        boolean patched = SystemPatches.readLevel(reader).equals(level);
+        return EngineDowntime.around(
+                host,
+                reader,
+                status,
+                downtime -> patched ? Entries.NONE : patch(host, status, desired, level, downtime));
+    }
+
+    private Entries patch(
+            EngineHost host, EngineStatus status, EngineSpec desired, String level, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
+        ApplyContext context = host.context();
         if (newEngine
-                && host.readStatus()
-                        .daemon()
+                && status.daemon()
                         .filter(engine -> engine.swarmState().equals("inactive"))
                         .isEmpty()) {
             context.progress("warning: " + host.name()
                     + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
             return Entries.NONE;
         }
+        downtime.begin();
         upgrade(host);
 
         boolean rebootRequired = desired.reboot().get() == EngineSpec.Reboot.ALWAYS
@@ -64,6 +79,7 @@ public record PatchSystem(
             context.progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
         } else if (rebootRequired) {
             context.progress("note: rebooting " + host.name());
+            downtime.begin();
             EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
         }
         CheckContainerStart.verify(host, "the system packages were upgraded");

@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -72,15 +73,16 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
      * @param reportedLater whether a later step reports the failure; if so, a successful rollback returns the reason in the
      *     outputs instead of throwing
      */
-    Entries rollBack(Entries spec, UserError failure, boolean reportedLater)
+    Entries rollBack(EngineDowntime downtime, Entries spec, UserError failure, boolean reportedLater)
             throws RemoteException, InterruptedException {
         host.context().progress("rolling back to Docker Engine " + version);
         String errorPrefix = failure.getMessage() + ". The rollback to " + version + " failed: ";
+        downtime.begin();
         CommandResult result = InstallEngine.runDetached(host, "install-former", installCommand(spec, errorPrefix));
         if (!result.isSuccess()) {
             throw new UserError(errorPrefix + InstallEngine.summarizeErrors(result.stdout()));
         }
-        Optional<String> restartFailure = host.restartAndVerify(EngineSpec.NONE);
+        Optional<String> restartFailure = downtime.restartAndVerify(EngineSpec.NONE);
         if (restartFailure.isPresent()) {
             throw new UserError(errorPrefix + restartFailure.get());
         }

@@ -8,12 +8,15 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
 import java.util.Optional;
@@ -55,34 +58,45 @@ public record RestartForSettings(Address address, Address host, Entries engine, 
         if (address.is(Kinds.ENGINE)) {
             return EnginePart.HOST_SETTINGS.effects(address, context);
         }
-        return List.of(newEngine ? new Effect.StartsMachine(host) : new Effect.RestartsMachine(host));
+        return newEngine && !EnginePart.isRunning(host.engine(), context)
+                ? List.of(new Effect.StartsMachine(host), new Effect.StartsEngine(host))
+                : List.of(new Effect.RestartsMachine(host));
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost machine = EngineHost.of(context, host.engine());
+        ReadOnlyConnection reader = machine.prefetchStatus(MARKERS + REBOOT, MARKERS + RESTART);
+        EngineStatus status = EngineStatus.read(reader);
+        boolean reboots = reader.download(MARKERS + REBOOT).isPresent();
+        boolean due = reboots || reader.download(MARKERS + RESTART).isPresent();
+        return EngineDowntime.around(
+                machine, reader, status, downtime -> due ? restart(machine, status, reboots, downtime) : Entries.NONE);
+    }
+
+    private Entries restart(EngineHost machine, EngineStatus status, boolean reboots, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
+        ApplyContext context = machine.context();
         Connection connection = machine.connection();
-        boolean reboots = connection.download(MARKERS + REBOOT).isPresent();
-        if (!reboots && connection.download(MARKERS + RESTART).isEmpty()) {
-            return Entries.NONE;
-        } else if (newEngine && PreviousEngine.isInSwarm(machine.readStatus())) {
+        if (newEngine && PreviousEngine.isInSwarm(status)) {
             context.progress("warning: " + machine.name()
                     + " is already in a swarm, so the next apply will restart it in rolling order");
             return Entries.NONE;
         }
         if (reboots) {
+            downtime.begin();
             context.progress("note: rebooting " + machine.name());
             EngineFiles.requireSuccess(connection.run(SystemPatches.REBOOT));
             if (address.is(Kinds.ENGINE)) {
                 CheckContainerStart.verify(machine, "the host was rebooted");
             } else {
-                CheckContainerStart.awaitBoot(machine, "it was rebooted", false);
+                CheckContainerStart.awaitBoot(machine, "it was rebooted", status.hasContainers());
             }
             return Entries.NONE;
         }
         context.progress("restarting the engine");
-        Optional<String> problem = machine.readStatus().installed()
-                ? machine.restartAndVerify(EngineSpec.of(context.resolve(engine)))
+        Optional<String> problem = status.installed()
+                ? downtime.restartAndVerify(EngineSpec.of(context.resolve(engine)))
                 : Optional.empty();
         if (problem.isPresent()) {
             throw new UserError(

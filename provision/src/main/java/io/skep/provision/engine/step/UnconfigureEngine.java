@@ -3,25 +3,31 @@ package io.skep.provision.engine.step;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.DockerGroup;
+import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Removes skep's settings from an engine on a host that is not destroyed. Storage settings are kept, because the engine
+ * Removes skep's settings from an engine on a host that is not destroyed, and gives back the values that they
+ * replaced. The engine restarts only for those that it cannot reload. Storage settings are kept, because the engine
  * would otherwise start without its containers, images and volumes. The packages stay installed, and their holds are
  * released.
  */
@@ -36,40 +42,85 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
 
     @Override
     public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RestartsEngine(address.host()));
+        if (!needsRestart()) {
+            return List.of();
+        }
+        return List.of(
+                EngineSpec.of(spec).running()
+                        ? new Effect.RestartsEngine(address.host())
+                        : new Effect.StartsEngine(address.host()));
+    }
+
+    private boolean needsRestart() {
+        Entries removed = removedSettings();
+        return !DaemonSettings.isReloadable(
+                        Hardening.daemonSettings(removed).entries().keySet())
+                || Stream.of(EngineSpec.TLS, "environment", "proxy")
+                        .anyMatch(name -> !(removed.get(name) instanceof Value.Nothing));
+    }
+
+    private Entries removedSettings() {
+        TreeMap<String, Value> removed = new TreeMap<>(spec.entries());
+        removed.keySet().removeAll(STORAGE_ATTRIBUTES);
+        // Keep the features, because one of them selects the image store, and the remapping, which selects the
+        // directory.
+        removed.put(
+                EngineSpec.OPTIONS,
+                EngineSpec.of(spec)
+                        .options()
+                        .known()
+                        .with("features", Value.NOTHING)
+                        .with("userns-remap", Value.NOTHING));
+        return new Entries(removed);
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        EngineStatus status = host.readStatus();
+        ReadOnlyConnection reader = host.prefetchStatus(OriginalSettings.RECORD);
+        EngineStatus status = EngineStatus.read(reader);
+        return EngineDowntime.around(host, reader, status, downtime -> unconfigure(host, reader, status, downtime));
+    }
+
+    private Entries unconfigure(
+            EngineHost host, ReadOnlyConnection reader, EngineStatus status, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
         EngineFiles before = host.readFiles();
-        EngineSpec engine = EngineSpec.of(spec);
-        TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
-        removedSettings.keySet().removeAll(STORAGE_ATTRIBUTES);
-        // Keep the features, because one of them selects the image store, and the remapping, which selects the
-        // directory.
-        removedSettings.put(
-                EngineSpec.OPTIONS,
-                engine.options().known().with("features", Value.NOTHING).with("userns-remap", Value.NOTHING));
-        EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(removedSettings), false);
+        Entries removed = removedSettings();
+        EngineFiles after = OriginalSettings.giveBack(
+                host, reader, host.desiredFiles(before, Entries.NONE, removed, false), Entries.NONE, removed);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
-            HostFacts facts = host.facts();
-            Optional<EngineInstaller> installer = EngineSources.find(facts, engine);
+            Optional<EngineInstaller> installer = EngineSources.find(host.facts(), EngineSpec.of(spec));
             if (installer.isPresent()) {
                 EngineFiles.requireSuccess(host.connection().run(installer.get().releaseHold()));
             }
             if (!after.equals(before)) {
-                host.restartAndVerify(EngineSpec.NONE, after.tls().needsSocketReopen(before.tls()))
-                        .ifPresent(problem -> context.progress(
-                                "warning: the engine is not running correctly without skep's settings: " + problem));
+                activate(host, status, downtime, before, after)
+                        .ifPresent(problem -> host.context().progress("warning: " + problem));
             }
         }
         return Entries.NONE;
+    }
+
+    /** Makes the engine use the new files, and returns the problem if it does not. */
+    private static Optional<String> activate(
+            EngineHost host, EngineStatus status, EngineDowntime downtime, EngineFiles before, EngineFiles after)
+            throws RemoteException, InterruptedException {
+        boolean reloadable = after.withDaemonJson(before.daemonJson()).equals(before)
+                && DaemonSettings.isReloadable(DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson()));
+        if (!reloadable && downtime.isDeclared()) {
+            return downtime.restartAndVerify(EngineSpec.NONE, after.tls().needsSocketReopen(before.tls()))
+                    .map(problem -> "the engine is not running correctly without skep's settings: " + problem);
+        }
+        if (status.daemon().isEmpty() || (reloadable && host.reload(after, before))) {
+            return Optional.empty();
+        }
+        return Optional.of("the engine on " + host.name()
+                + " keeps skep's settings until you restart it. The plan showed no restart");
     }
 }

@@ -11,6 +11,7 @@ import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
@@ -28,7 +29,9 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
 
     @Override
     public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.StopsEngine(address.host()));
+        EngineSpec engine = EngineSpec.of(spec);
+        boolean stays = engine.comesFrom(EngineSource.NONE) || engine.comesFrom(EngineSource.SCRIPT);
+        return stays || !engine.running() ? List.of() : List.of(new Effect.StopsEngine(address.host()));
     }
 
     @Override

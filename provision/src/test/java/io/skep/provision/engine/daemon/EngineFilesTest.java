@@ -72,14 +72,14 @@ class EngineFilesTest {
 
     @Test
     void extracts_failure_reasons_from_the_journal() {
-        assertThat(EngineService.failureReasons("""
+        assertThat(EngineLog.failureReasons("""
                         Starting Docker Application Container Engine...
                         time="2026-01-01T00:00:00Z" level=info msg="Starting up"
                         time="2026-01-01T00:00:00Z" level=fatal msg="bad log-driver"
                         docker.service: Main process exited
                         """)).isEqualTo(List.of("\"bad log-driver\""));
-        assertThat(EngineService.failureReasons("one\n\ntwo\nthree\nfour\n")).containsExactly("two", "three", "four");
-        assertThat(EngineService.failureReasons("")).isEmpty();
+        assertThat(EngineLog.failureReasons("one\n\ntwo\nthree\nfour\n")).containsExactly("two", "three", "four");
+        assertThat(EngineLog.failureReasons("")).isEmpty();
     }
 
     @Test

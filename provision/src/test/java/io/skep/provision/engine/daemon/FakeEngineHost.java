@@ -33,6 +33,7 @@ public final class FakeEngineHost {
     private String journal = "";
     private String store = "";
     private int images;
+    private int containers;
     private int statusReads;
     private boolean unfinished;
 
@@ -79,6 +80,11 @@ public final class FakeEngineHost {
     public FakeEngineHost withContainerdImages(int count) {
         store = "[\"driver-type\",\"io.containerd.snapshotter.v1\"]";
         images = count;
+        return this;
+    }
+
+    public FakeEngineHost withContainers(int count) {
+        containers = count;
         return this;
     }
 
@@ -167,8 +173,8 @@ public final class FakeEngineHost {
                 + pending
                 + "version {\"Version\":\"%s\",\"ApiVersion\":\"1.41\",\"Arch\":\"amd64\",\"Components\":[%s]}\n"
                         .formatted(running.get(), names)
-                + "info {\"driver\":\"%s\",\"status\":[%s],\"root\":\"%s\",\"containers\":0,"
-                        .formatted(driver, store, root)
+                + "info {\"driver\":\"%s\",\"status\":[%s],\"root\":\"%s\",\"containers\":%d,"
+                        .formatted(driver, store, root, containers)
                 + "\"images\":%d,\"swarm\":\"%s\"}\n".formatted(images, swarm);
     }
 }

@@ -9,6 +9,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -60,6 +61,11 @@ public final class Transcript implements Connection {
      */
     public static Transcript replaying(String text, Map<Integer, Command> syntheticCommands) {
         return new Transcript(Optional.empty(), text, syntheticCommands);
+    }
+
+    /** Returns the synthetic command that stands for reading a file, which then does not exist. */
+    public static Command readOf(String path) {
+        return new Command("(read) " + path, false, Optional.empty(), Duration.ZERO);
     }
 
     /** Returns the positions of the synthetic commands that have not been sent. */
@@ -125,7 +131,7 @@ public final class Transcript implements Connection {
         Command expected = syntheticCommands.remove(position);
         if (expected != null) {
             assertThat(sent).as("command %d", position).isEqualTo(expected.line());
-            return new CommandResult(0, "", "");
+            return new CommandResult(sent.startsWith("(read) ") ? 1 : 0, "", "");
         }
         String request = prefixLines("$", abbreviate(sent));
         CommandResult output = host.isPresent() ? call.call(host.get()) : replay(request);

@@ -17,7 +17,10 @@ import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.daemon.ContainerCheck;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.HostSetup;
+import io.skep.provision.engine.daemon.OriginalSettings;
+import io.skep.provision.engine.daemon.StandaloneContainers;
 import io.skep.provision.engine.daemon.Transcript;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -76,20 +79,37 @@ class OtherSystemsTest {
         }
 
         /**
-         * Returns the positions of the two commands that older recordings are missing. Remove a system's positions once
+         * Returns the positions of the commands that older recordings are missing. Remove a system's positions once
          * it is recorded again.
          */
         Map<Integer, Command> syntheticCommands() {
             return switch (this) {
-                case ALPINE -> commandsAt(List.of(10, 12, 51, 53, 114), List.of(23, 66, 86, 104, 123));
-                case ROCKY, FEDORA, AMAZON, SUSE, ARCH, UBUNTU, FLATCAR -> Map.of();
+                case ROCKY -> commandsAt(List.of(), List.of(), List.of(64), 118);
+                case FEDORA -> commandsAt(List.of(), List.of(), List.of(62), 116);
+                case AMAZON -> commandsAt(List.of(), List.of(), List.of(62), 116);
+                case SUSE -> commandsAt(List.of(), List.of(), List.of(62), 116);
+                case ARCH -> commandsAt(List.of(), List.of(), List.of(), 67);
+                case UBUNTU -> commandsAt(List.of(), List.of(), List.of(59), 113);
+                case ALPINE ->
+                    commandsAt(List.of(10, 12, 51, 53, 116), List.of(23, 67, 87, 105, 125), List.of(61), 115);
+                case FLATCAR -> {
+                    // Only Flatcar starts with an engine that is installed but stopped.
+                    Map<Integer, Command> commands = commandsAt(List.of(), List.of(), List.of(), 62);
+                    List.of(2, 5)
+                            .forEach(
+                                    position -> commands.put(position, Transcript.readOf(StandaloneContainers.RECORD)));
+                    yield commands;
+                }
             };
         }
 
-        private static Map<Integer, Command> commandsAt(List<Integer> setups, List<Integer> checks) {
+        private static Map<Integer, Command> commandsAt(
+                List<Integer> setups, List<Integer> checks, List<Integer> statuses, int originals) {
             Map<Integer, Command> commands = new TreeMap<>();
             setups.forEach(position -> commands.put(position, HostSetup.COMMAND));
             checks.forEach(position -> commands.put(position, ContainerCheck.COMMAND));
+            statuses.forEach(position -> commands.put(position, EngineStatus.COMMAND));
+            commands.put(originals, Transcript.readOf(OriginalSettings.RECORD));
             return commands;
         }
 

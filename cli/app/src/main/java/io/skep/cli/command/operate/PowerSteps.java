@@ -13,6 +13,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.engine.step.CheckContainerStart;
+import io.skep.provision.engine.step.RecordContainers;
+import io.skep.provision.engine.step.StartContainers;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.ShutdownPlan;
@@ -111,10 +113,17 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
                 warnings.addAll(shutdown.warnings());
             }
             PowerHost powerOn = powerStep(host, Power.ON);
+            boolean hasEngine = state.resource(host.engine()).isPresent();
+            if (hasEngine) {
+                steps.add(new RecordContainers(host));
+            }
             steps.addAll(List.of(powerStep(host, Power.OFF), powerOn, new AwaitSsh(host, powerOn.name())));
             if (isSwarmMember(host)) {
                 steps.add(new CheckContainerStart(node));
                 steps.addAll(ShutdownPlan.stepsAfter(node, isConfiguredActive(node)));
+            }
+            if (hasEngine) {
+                steps.add(new StartContainers(isSwarmMember(host) ? node : host));
             }
         }
         return new PowerPlan(steps, Optional.empty(), warnings);

@@ -6,12 +6,15 @@ import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.provision.engine.step.RecordContainers;
+import io.skep.provision.engine.step.StartContainers;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupSource;
@@ -80,10 +83,11 @@ public final class SwarmBackupCommand extends TopologyCommand {
 
             runner.warn(AnonymousVolumes.lostWithTasksOn(
                     context, List.of(source.address().host())));
-            Optional<ExitCode> failure = runner.execute(
-                    RecoveryOperations.backupSteps(
-                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss),
-                    resume());
+            List<Step> steps = new ArrayList<>(List.of(new RecordContainers(source.address())));
+            steps.addAll(RecoveryOperations.backupSteps(
+                    source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss));
+            steps.add(new StartContainers(source.address()));
+            Optional<ExitCode> failure = runner.execute(steps, resume());
             if (failure.isPresent()) {
                 runner.print(leftoverArchiveWarning(source));
                 return failure.get();

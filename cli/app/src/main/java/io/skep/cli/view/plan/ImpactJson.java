@@ -37,6 +37,10 @@ public final class ImpactJson {
                 .with("quorum", impact.quorum().map(ImpactJson::quorum))
                 .withEach("losses", impact.losses(), ImpactJson::loss)
                 .withIf(
+                        !impact.hiddenImages().isEmpty(),
+                        "hidden_images",
+                        impact.hiddenImages().stream().map(Address::toString).toList())
+                .withIf(
                         !impact.providerUpdates().isEmpty(),
                         "provider_updates",
                         impact.providerUpdates().stream().map(Address::toString).toList());

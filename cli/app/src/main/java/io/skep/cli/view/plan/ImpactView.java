@@ -98,6 +98,10 @@ public final class ImpactView {
                         "Hosts that were not read",
                         true,
                         addresses(hosts.unread(), "any containers and volumes there may be affected too")),
+                new Topic(
+                        "Engines whose images may be hidden",
+                        true,
+                        addresses(impact.hiddenImages(), "the files stay; undo the change to see them again")),
                 new Topic("Volumes that move", false, volumes(impact.volumes(), false)),
                 new Topic(
                         "Volumes restored from a backup, without what was written since",

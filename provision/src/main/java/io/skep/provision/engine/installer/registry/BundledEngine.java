@@ -42,7 +42,8 @@ public final class BundledEngine {
                 target.address(),
                 target.desired().map(spec -> expand(directory, spec, target.stored())),
                 target.stored(),
-                target.outputs());
+                target.outputs(),
+                target.pending());
     }
 
     /**

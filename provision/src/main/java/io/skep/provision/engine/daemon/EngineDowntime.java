@@ -1,0 +1,216 @@
+package io.skep.provision.engine.daemon;
+
+import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The only way for an engine's step to restart or stop it. It refuses what the plan did not declare, and starts the containers that
+ * the restart stopped.
+ */
+public final class EngineDowntime {
+
+    /** Makes the next plan name a restart that an apply has refused. A reboot, which is a restart too, removes it. */
+    public static final String RESTART_MARKER = "/run/skep-restart-due";
+
+    /** The files that {@link #around} may read. */
+    public static final List<String> READ_PATHS = List.of(RESTART_MARKER, StandaloneContainers.RECORD);
+
+    /** The restart scripts exit alike when the engine fails and when they give up on it, which takes at least this long. */
+    private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(30);
+
+    private final EngineHost host;
+    private final EngineStatus status;
+    private boolean recorded;
+
+    /** The part of a step that may restart the engine. It returns the step's outputs. */
+    @FunctionalInterface
+    public interface Work {
+        Entries run(EngineDowntime downtime) throws RemoteException, InterruptedException;
+    }
+
+    private EngineDowntime(EngineHost host, EngineStatus status) {
+        this.host = host;
+        this.status = status;
+    }
+
+    /**
+     * Does the work, and then starts the containers that it or an interrupted run has stopped, even if the work has failed.
+     *
+     * @param reader has prefetched {@link #READ_PATHS}
+     * @param status the engine's status before the work
+     */
+    public static Entries around(EngineHost host, ReadOnlyConnection reader, EngineStatus status, Work work)
+            throws RemoteException, InterruptedException {
+        EngineDowntime downtime = new EngineDowntime(host, status);
+        boolean mayHaveContainers =
+                status.hasContainers() || (status.installed() && status.daemon().isEmpty());
+        downtime.recorded = mayHaveContainers && StandaloneContainers.isRecorded(reader);
+        boolean settlesMarker = downtime.isDeclared() && isRestartDue(reader, status);
+        Entries outputs;
+        try {
+            outputs = work.run(downtime);
+        } catch (UserError | RemoteException failure) {
+            try {
+                downtime.startContainers();
+            } catch (RemoteException alsoFailed) {
+                failure.addSuppressed(alsoFailed);
+            }
+            throw failure;
+        }
+        downtime.startContainers();
+        if (settlesMarker) {
+            EngineFiles.requireSuccess(host.connection().run(TlsFiles.removeCommand(RESTART_MARKER)));
+        }
+        return outputs;
+    }
+
+    /** Returns whether an apply has refused a restart, and none has made up for it. */
+    public static boolean isRestartDue(ReadOnlyConnection reader, EngineStatus status)
+            throws RemoteException, InterruptedException {
+        return status.isInUse() && reader.download(RESTART_MARKER).isPresent();
+    }
+
+    /** Returns whether the plan says that the running step may take the engine down. */
+    public boolean isDeclared() {
+        return host.context().declaredEffects().stream()
+                .filter(effect -> effect.subject().equals(host.engine().host()))
+                .anyMatch(effect -> effect instanceof Effect.EngineDown || effect instanceof Effect.StartsEngine);
+    }
+
+    /** Fails if the engine is in use and the plan did not declare its restart. A step calls this before it changes any file. */
+    public void checkDeclared() throws RemoteException, InterruptedException {
+        if (status.isInUse() && !isDeclared()) {
+            host.connection().upload(new byte[0], RESTART_MARKER, "0644");
+            throw new UserError(
+                    host.name()
+                            + ": Docker Engine needs a restart that the plan did not show, so it was not restarted. The next plan shows the restart.",
+                    NextStep.skep("apply"));
+        }
+    }
+
+    /** Must precede anything that may stop the engine's containers, such as a package's script or a reboot. */
+    public void begin() throws RemoteException, InterruptedException {
+        checkDeclared();
+        if (status.hasContainers()) {
+            new StandaloneContainers(host).record();
+            recorded = true;
+        }
+    }
+
+    private void startContainers() throws RemoteException, InterruptedException {
+        if (recorded) {
+            new StandaloneContainers(host).startAfterRestart();
+        }
+    }
+
+    /** Starts or restarts the engine. Returns the problem if it does not come up as the spec describes. */
+    public Optional<String> restartAndVerify(EngineSpec spec) throws RemoteException, InterruptedException {
+        return restartAndVerify(spec, false);
+    }
+
+    /**
+     * Starts or restarts the engine. Returns the problem if it does not come up as the spec describes.
+     *
+     * @param reopenSockets whether to reopen the engine's sockets because their addresses have changed
+     */
+    public Optional<String> restartAndVerify(EngineSpec spec, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
+        Optional<String> problem = restart(spec, reopenSockets);
+        return problem.isPresent() ? problem : host.checkHealth(host.readStatus(), spec);
+    }
+
+    /** Starts or restarts the engine, and returns the problem if it does not respond. The caller must check its health. */
+    public Optional<String> restart(EngineSpec spec, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
+        begin();
+        ServiceControl service = host.service();
+        if (spec.isRootless() && spec.dataRoot().known().isPresent()) {
+            EngineFiles.requireSuccess(host.connection()
+                    .run(RootlessService.createDataRootCommand(
+                            spec.dataRoot().known().get())));
+        }
+        Instant start = host.context().now();
+        CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());
+        Duration waited = Duration.between(start, host.context().now());
+        if (!output.isSuccess() && waited.compareTo(TimeLimits.scale(SHORTEST_START_LIMIT)) >= 0) {
+            return Optional.of("it was not up after " + waited.toSeconds() + " s " + TimeLimits.HINT + ". Its log: "
+                    + host.readFailureLog());
+        }
+        if (!output.isSuccess() && !output.stdout().isBlank()) {
+            return Optional.of(
+                    "its socket could not be opened: " + output.stdout().strip());
+        }
+        if (!output.isSuccess()) {
+            // If systemd refused to start the unit at all, the journal holds only lines of earlier runs.
+            Optional<String> refusal = output.stderr()
+                    .lines()
+                    .filter(line -> line.startsWith("Failed to restart "))
+                    .findFirst();
+            return refusal.isPresent() ? refusal : Optional.of(host.readFailureLog());
+        }
+        return Optional.empty();
+    }
+
+    private CommandResult runRestart(Command restart) throws RemoteException, InterruptedException {
+        try {
+            return host.connection().run(restart);
+        } catch (RemoteException e) {
+            if (e.retryable() || !e.isOutcomeUnknown()) {
+                throw e;
+            }
+            throw RemoteException.outcomeUnknown(
+                            host.name() + ": Docker Engine did not start " + TimeLimits.within(restart.timeout())
+                                    + ". It may still be starting",
+                            e)
+                    .advising(
+                            NextStep.manual("Read the engine's log on " + host.name()
+                                    + "; with systemd, run `journalctl -u docker`."),
+                            TimeLimits.raise());
+        }
+    }
+
+    /**
+     * Restores the previous files, restarts or stops the engine, and returns the error to throw.
+     *
+     * @param reason why the engine does not work with the new files
+     * @param restart whether to restart the engine with the previous files; false after a first installation, which
+     *     leaves it stopped
+     * @param reopenSockets whether the listen addresses may differ from those in the previous files
+     */
+    public UserError rollBack(String reason, boolean restart, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
+        NextStep advice = reason.contains(TimeLimits.HINT)
+                ? TimeLimits.raise()
+                : NextStep.manual("Correct the engine's settings.");
+        if (!restart) {
+            host.connection().run(host.service().stop());
+            return new UserError(
+                    host.name() + ": Docker Engine does not start with these settings: " + reason
+                            + ". The settings were rolled back",
+                    advice);
+        }
+        boolean recovered = host.connection()
+                .run(reopenSockets ? host.service().reopen() : host.service().restart())
+                .isSuccess();
+        return new UserError(
+                host.name() + ": Docker Engine does not work with the new settings: " + reason
+                        + ". The previous settings were restored, "
+                        + (recovered
+                                ? "and the engine is running with them"
+                                : "but the engine does not start with them either: " + host.readFailureLog()),
+                advice);
+    }
+}

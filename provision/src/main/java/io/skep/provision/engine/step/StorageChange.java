@@ -1,0 +1,155 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.daemon.EngineContents;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.spec.VersionNote;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Refuses a change of settings after which an engine would start without its containers, volumes or swarm membership. */
+public final class StorageChange {
+
+    static final String IMAGE_STORE_FEATURE = "containerd-snapshotter";
+
+    private static final String DATA_ROOT = "data-root";
+    private static final String REMAP = "userns-remap";
+    private static final int MAX_NAMES = 5;
+
+    /** An engine that remaps its users keeps its data in the subdirectory {@code UID.GID} of its data root. */
+    private static final Pattern REMAPPED_ROOT = Pattern.compile("(.*)(/\\d+\\.\\d+)");
+
+    private final EngineHost host;
+    private final EngineStatus.Running running;
+    private final ObjectNode before;
+    private final ObjectNode after;
+
+    private StorageChange(EngineHost host, EngineStatus.Running running, SettingsChange change) {
+        this.host = host;
+        this.running = running;
+        this.before = change.before().daemonJson();
+        this.after = change.after().daemonJson();
+    }
+
+    /**
+     * Fails if the change would hide more than images. An engine that does not respond cannot be checked.
+     *
+     * @param upgrades whether another version will run with the new settings
+     */
+    public static void check(EngineHost host, SettingsChange change, boolean upgrades)
+            throws RemoteException, InterruptedException {
+        if (change.status().daemon().isPresent()) {
+            new StorageChange(host, change.status().daemon().get(), change).check(upgrades);
+        }
+    }
+
+    private void check(boolean upgrades) throws RemoteException, InterruptedException {
+        boolean movesRoot = changesDataRoot() || changesRemapping();
+        if (movesRoot || differs("storage-driver", running.storageDriver())) {
+            checkUnused();
+        }
+        if (movesRoot) {
+            checkNoVolumes();
+        }
+        if (switchesImageStore(upgrades)) {
+            checkOnlyTasks();
+        }
+    }
+
+    private void checkUnused() {
+        boolean swarmMember = !running.swarmState().equals("inactive");
+        if (swarmMember || running.containers() > 0) {
+            throw new UserError(host.name() + ": the engine stores "
+                    + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
+                    + running.storageDriver()
+                    + "). Changing data_root, storage_driver or userns-remap would lose that data. "
+                    + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
+        }
+    }
+
+    /** Volumes do not depend on the storage driver or the image store. */
+    private void checkNoVolumes() throws RemoteException, InterruptedException {
+        String root = after.path(DATA_ROOT).asString("/var/lib/docker");
+        Optional<String> nextRoot = !changesRemapping()
+                ? Optional.of(root
+                        + REMAPPED_ROOT
+                                .matcher(running.dataRoot())
+                                .results()
+                                .map(match -> match.group(2))
+                                .findFirst()
+                                .filter(_ -> isRemapped(after))
+                                .orElse(""))
+                : Optional.of(root).filter(_ -> !isRemapped(after));
+        List<String> volumes = EngineContents.read(host.connection(), nextRoot).volumes();
+        if (!volumes.isEmpty()) {
+            throw new UserError(host.name() + ": the engine stores volumes in " + running.dataRoot() + ": "
+                    + abbreviate(volumes)
+                    + ". Changing data_root or userns-remap would hide them. "
+                    + nextRoot.map(next -> "Copy them first, with `" + Command.quoteAll(List.of("mkdir", "-p", next))
+                                    + " && "
+                                    + Command.quoteAll(List.of("cp", "-a", running.dataRoot() + "/volumes", next + "/"))
+                                    + "` on the host, or remove them")
+                            .orElse("Save their data and remove them first")
+                    + " with `docker volume rm`");
+        }
+    }
+
+    /** The membership does not depend on the image store, and the swarm replaces its tasks. */
+    private void checkOnlyTasks() throws RemoteException, InterruptedException {
+        List<String> containers = running.containers() == 0
+                ? List.of()
+                : EngineContents.read(host.connection(), Optional.empty()).containers();
+        if (!containers.isEmpty()) {
+            throw new UserError(host.name() + ": turning the containerd image store "
+                    + (running.usesContainerdStore() ? "off" : "on")
+                    + " would hide these containers: " + abbreviate(containers)
+                    + ". Remove them with `docker rm` first and create them again afterward, or leave "
+                    + IMAGE_STORE_FEATURE + " as it is");
+        }
+    }
+
+    static String abbreviate(List<String> names) {
+        return names.size() <= MAX_NAMES
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
+    }
+
+    private boolean changesDataRoot() {
+        String inUse =
+                isRemapped(before) ? REMAPPED_ROOT.matcher(running.dataRoot()).replaceFirst("$1") : running.dataRoot();
+        return differs(DATA_ROOT, inUse) || (before.has(DATA_ROOT) && !after.has(DATA_ROOT));
+    }
+
+    private boolean changesRemapping() {
+        return !after.path(REMAP).asString("").equals(before.path(REMAP).asString(""))
+                && (isRemapped(after)
+                        || REMAPPED_ROOT.matcher(running.dataRoot()).matches());
+    }
+
+    private static boolean isRemapped(ObjectNode file) {
+        return !file.path(REMAP).asString("").isEmpty();
+    }
+
+    /** Engines before 23.0 ignore the feature. Without it, those from 29 keep the store that they have. */
+    private boolean switchesImageStore(boolean upgrades) {
+        JsonNode next = after.path("features").path(IMAGE_STORE_FEATURE);
+        boolean ignored = !upgrades && running.version().matches("(1\\d|20)\\..*");
+        if (ignored || next.equals(before.path("features").path(IMAGE_STORE_FEATURE))) {
+            return false;
+        }
+        return next.isBoolean()
+                ? next.asBoolean() != running.usesContainerdStore()
+                : running.usesContainerdStore() && VersionNote.Topic.CONTAINERD_STORE.excludes(running.version());
+    }
+
+    private boolean differs(String key, String inUse) {
+        String configured = after.path(key).asString("");
+        return !configured.isEmpty() && !configured.equals(inUse);
+    }
+}
