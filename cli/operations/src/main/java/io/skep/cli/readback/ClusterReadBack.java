@@ -56,7 +56,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
         SortedMap<Address, Entries> volumes = new TreeMap<>(context.outputs(Kinds.VOLUME));
         Readings before = read(
                 hosts,
-                host -> HostSnapshot.read(context, host),
+                host -> HostInventory.read(context, host),
                 readsSwarm ? Optional.of(footprint) : Optional.empty(),
                 context);
         return new Watch(plan, context, footprint, volumes, before)::compare;
@@ -92,24 +92,24 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
 
     /** What was read at one moment, and a finding for each read that failed. */
     private record Readings(
-            SortedMap<Address, HostSnapshot> hosts, Optional<SwarmSnapshot> swarm, List<RunFinding> unread) {}
+            SortedMap<Address, HostInventory> hosts, Optional<SwarmInventory> swarm, List<RunFinding> unread) {}
 
     private Readings read(
             Set<Address> hosts,
-            FanOut.Read<Address, HostSnapshot, RemoteException> readHost,
+            FanOut.Read<Address, HostInventory, RemoteException> readHost,
             Optional<Footprint> swarmScope,
             ReadContext context)
             throws InterruptedException {
-        SortedMap<Address, HostSnapshot> snapshots = new ConcurrentSkipListMap<>();
-        Map<Address, SwarmSnapshot> swarm = new ConcurrentSkipListMap<>();
+        SortedMap<Address, HostInventory> inventories = new ConcurrentSkipListMap<>();
+        Map<Address, SwarmInventory> swarm = new ConcurrentSkipListMap<>();
         List<Address> subjects = Stream.concat(swarmScope.stream().map(_ -> Cluster.ADDRESS), hosts.stream())
                 .toList();
         List<Optional<RunFinding>> failures = FanOut.map(subjects, parallelism, subject -> {
             try {
                 if (subject.equals(Cluster.ADDRESS)) {
-                    swarm.put(subject, SwarmSnapshot.read(context, swarmScope.orElseThrow()));
+                    swarm.put(subject, SwarmInventory.read(context, swarmScope.orElseThrow()));
                 } else {
-                    snapshots.put(subject, readHost.of(subject));
+                    inventories.put(subject, readHost.of(subject));
                 }
                 return Optional.empty();
             } catch (RemoteException e) {
@@ -117,7 +117,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
             }
         });
         return new Readings(
-                snapshots,
+                inventories,
                 Optional.ofNullable(swarm.get(Cluster.ADDRESS)),
                 failures.stream().flatMap(Optional::stream).toList());
     }
@@ -183,7 +183,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
                     context);
         }
 
-        private HostSnapshot baselineOf(Address host) {
+        private HostInventory baselineOf(Address host) {
             return Objects.requireNonNull(before.hosts().get(host));
         }
 

@@ -22,11 +22,11 @@ final class HostComparison {
 
     private final Expectation expected;
     private final Address host;
-    private final HostSnapshot before;
-    private final HostSnapshot after;
+    private final HostInventory before;
+    private final HostInventory after;
     private final HostImpact impact;
 
-    HostComparison(Expectation expected, Address host, HostSnapshot before, HostSnapshot after) {
+    HostComparison(Expectation expected, Address host, HostInventory before, HostInventory after) {
         this.expected = expected;
         this.host = host.withoutDeposedSuffix();
         this.before = before;

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param complete whether every step completed
  */
 record SwarmComparison(
-        Expectation expected, SwarmSnapshot before, SwarmSnapshot after, Set<Address> planned, boolean complete) {
+        Expectation expected, SwarmInventory before, SwarmInventory after, Set<Address> planned, boolean complete) {
 
     List<RunFinding> findings(Set<Address> restartedHosts) {
         List<RunFinding> findings = new ArrayList<>();

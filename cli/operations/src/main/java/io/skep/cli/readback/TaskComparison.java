@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  *
  * @param restartedHosts the hosts that a step worked on, and whose engines were seen to restart or stop
  */
-record TaskComparison(Expectation expected, SwarmSnapshot before, SwarmSnapshot after, Set<Address> restartedHosts) {
+record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventory after, Set<Address> restartedHosts) {
 
     private static final int MAX_NAMES = 8;
 
@@ -132,7 +132,7 @@ record TaskComparison(Expectation expected, SwarmSnapshot before, SwarmSnapshot 
         return finding.apply(to.containsAll(from) ? Happening.RESTARTED : Happening.MOVED);
     }
 
-    private static List<String> hostsOf(List<SwarmTask> tasks, SwarmSnapshot swarm) {
+    private static List<String> hostsOf(List<SwarmTask> tasks, SwarmInventory swarm) {
         return tasks.stream()
                 .map(task -> swarm.nameOf(task.nodeId()))
                 .distinct()

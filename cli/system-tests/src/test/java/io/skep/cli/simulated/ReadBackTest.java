@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,7 +58,7 @@ class ReadBackTest extends FleetFixture {
             """;
 
     private volatile BiConsumer<String, String> onCall = (_, _) -> {};
-    private volatile boolean refusesRestart;
+    private volatile BiPredicate<String, String> refused = (_, _) -> false;
 
     @Override
     Fate fate() {
@@ -65,8 +66,8 @@ class ReadBackTest extends FleetFixture {
             @Override
             public void before(String host, String operation) throws RemoteException {
                 onCall.accept(host, operation);
-                if (refusesRestart && operation.contains("systemctl restart docker")) {
-                    throw new RemoteException(host + ": the unit is masked", false);
+                if (refused.test(host, operation)) {
+                    throw new RemoteException(host + ": permission denied", false);
                 }
             }
 
@@ -138,33 +139,46 @@ class ReadBackTest extends FleetFixture {
     }
 
     @Test
-    void a_failure_names_what_is_still_drained_or_down_and_the_losses_that_it_held_back() throws IOException {
+    void a_failure_names_what_is_still_drained_or_down() throws IOException {
         edit("engine { } # b", NEW_LOG_DRIVER);
-        edit("host \"c\" {\n  driver \"simulated\" {}\n  engine { } # c\n}\n", "");
-        refusesRestart = true;
+        refused = (_, operation) -> operation.contains("systemctl restart docker");
 
-        assertThat(output(ExitCode.PARTIAL.number(), "apply", "-auto-approve", "-parallelism=1"))
+        assertThat(afterPlan(output(ExitCode.PARTIAL.number(), "apply", "-auto-approve")))
                 .containsSubsequence(
-                        OUT_OF_SERVICE, "node b is still drained", "service db runs 0 of 1 task", "skep apply")
-                .containsSubsequence("Losses held back", "host.c")
+                        OUT_OF_SERVICE,
+                        "node b is still drained",
+                        "service db runs 0 of 1 task",
+                        "Next step:",
+                        " apply")
                 .doesNotContain(BEYOND);
 
-        refusesRestart = false;
-        assertThat(succeed("apply", "-auto-approve"))
-                .contains("machine c was deleted")
-                .doesNotContain(BEYOND, OUT_OF_SERVICE);
+        refused = (_, _) -> false;
+        assertThat(afterPlan(succeed("apply", "-auto-approve"))).doesNotContain(BEYOND, OUT_OF_SERVICE);
+    }
+
+    @Test
+    void a_failure_names_the_losses_that_it_held_back() throws IOException {
+        edit("engine { } # c", NEW_LOG_DRIVER);
+        refused = (_, operation) -> operation.contains("systemctl restart docker");
+
+        assertThat(afterPlan(output(
+                        ExitCode.PARTIAL.number(), "apply", "-auto-approve", "-parallelism=1", "-replace=host.b")))
+                .containsSubsequence("Losses held back", "host.b");
+
+        refused = (_, _) -> false;
+        assertThat(afterPlan(succeed("apply", "-auto-approve", "-replace=host.b")))
+                .contains("machine b was deleted");
     }
 
     @Test
     void a_host_that_cannot_be_read_back_does_not_fail_the_apply() throws IOException {
-        edit("engine { } # c", NEW_LOG_DRIVER);
-        onCall = (_, operation) -> {
-            if (operation.contains("docker.pid")) {
-                throw new IllegalStateException("no answer");
-            }
-        };
+        edit("nginx:1.27", "nginx:1.28");
+        edit("engine { } # c", "engine { labels = { site = \"north\" } }");
+        refused = (host, operation) -> host.equals("c") && operation.startsWith("dial");
 
-        assertThat(succeed("apply", "-auto-approve")).containsSubsequence("Could not be read back:", "no answer");
+        assertThat(afterPlan(succeed("apply", "-auto-approve")))
+                .containsSubsequence(
+                        WITHIN, "service web: 2 tasks restarted on a", "Could not be read back:", "engine on c");
     }
 
     @Test
@@ -190,6 +204,10 @@ class ReadBackTest extends FleetFixture {
         run("c", "ledger", false);
 
         assertThat(succeed("plan", "-destroy")).containsSubsequence("Lost for good:", "host.c: container ledger");
+    }
+
+    private static String afterPlan(String output) {
+        return output.substring(output.indexOf("\nPlan: "));
     }
 
     private void run(String host, String name, boolean autoRemove) {

@@ -31,16 +31,16 @@ import java.util.stream.Collectors;
  * @param services by name
  * @param tasks by their service's ID
  */
-record SwarmSnapshot(
+record SwarmInventory(
         Map<String, NodeView> nodes,
         Map<String, Address> hosts,
         SortedMap<String, SwarmService> services,
         Map<String, List<SwarmTask>> tasks) {
 
-    private static final SwarmSnapshot NO_SWARM = new SwarmSnapshot(Map.of(), Map.of(), new TreeMap<>(), Map.of());
+    private static final SwarmInventory NO_SWARM = new SwarmInventory(Map.of(), Map.of(), new TreeMap<>(), Map.of());
 
     /** Reads as much of the swarm as these steps can reach. */
-    static SwarmSnapshot read(ReadContext context, Footprint footprint) throws RemoteException, InterruptedException {
+    static SwarmInventory read(ReadContext context, Footprint footprint) throws RemoteException, InterruptedException {
         if (SwarmOutputs.stored(context).clusterId().isEmpty()) {
             return NO_SWARM;
         }
@@ -57,7 +57,7 @@ record SwarmSnapshot(
         }
         Map<String, Address> hosts = new HashMap<>();
         NodeOutputs.nodesById(context).forEach((id, node) -> hosts.put(id, node.host()));
-        return new SwarmSnapshot(
+        return new SwarmInventory(
                 nodes,
                 hosts,
                 services,

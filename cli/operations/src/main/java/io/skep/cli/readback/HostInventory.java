@@ -17,16 +17,16 @@ import java.util.Optional;
  * @param outputs where the host was, because one that skep lets go of has no outputs afterwards
  * @param engineStart tells one run of the engine from the next; empty if it does not run, or if that cannot be told
  */
-record HostSnapshot(Entries outputs, Optional<String> engineStart, HostContents contents) {
+record HostInventory(Entries outputs, Optional<String> engineStart, HostContents contents) {
 
-    static HostSnapshot read(ReadContext context, Address host) throws RemoteException, InterruptedException {
+    static HostInventory read(ReadContext context, Address host) throws RemoteException, InterruptedException {
         ReadOnlyConnection connection = context.connectReadOnly(host);
-        return new HostSnapshot(
+        return new HostInventory(
                 context.outputs(host), EngineStart.read(connection), contents(context, host, connection));
     }
 
     /** Reads the same machine again. An engine that has stopped holds nothing, and one that held nothing is not asked. */
-    HostSnapshot readAgain(ReadContext context, Address host) throws RemoteException, InterruptedException {
+    HostInventory readAgain(ReadContext context, Address host) throws RemoteException, InterruptedException {
         Entries current = context.outputs(host);
         boolean isSame = !current.entries().isEmpty()
                 && HostOutputs.of(current).id().equals(HostOutputs.of(outputs).id());
@@ -35,7 +35,7 @@ record HostSnapshot(Entries outputs, Optional<String> engineStart, HostContents 
         boolean hasStopped = engineStart.isPresent() && start.isEmpty();
         boolean heldNothing =
                 contents.containers().isEmpty() && contents.allVolumes().isEmpty();
-        return new HostSnapshot(
+        return new HostInventory(
                 outputs, start, hasStopped || heldNothing ? HostContents.NONE : contents(context, host, connection));
     }
 
