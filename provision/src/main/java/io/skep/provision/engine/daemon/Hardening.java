@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -35,17 +36,11 @@ public final class Hardening {
      * as {@link #CANNOT_MERGE_ERROR}.
      */
     public static Entries applyTo(Entries spec) {
-        Value configuredOptions = spec.get(EngineSpec.OPTIONS);
-        boolean mergeable = configuredOptions instanceof Value.Nothing || configuredOptions instanceof Entries;
         EngineSpec engine = EngineSpec.of(spec);
-        if (engine.hardening().require().isEmpty()) {
+        if (engine.hardening().require().isEmpty() || OpaqueValues.isSecret(spec.get(EngineSpec.OPTIONS))) {
             return spec;
         }
         Entries options = engine.options().require();
-        if (!mergeable) {
-            return spec;
-        }
-
         return spec.with(EngineSpec.HARDENING, Value.NOTHING)
                 .with(
                         EngineSpec.OPTIONS,

@@ -1,7 +1,9 @@
 package io.skep.provision.engine.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.schema.UnknownFieldException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -57,15 +59,20 @@ class HardeningTest {
     void neither_reveals_nor_drops_options_that_are_secret_as_a_whole() {
         Value.Source source = new Value.Source("var.options", Entries.NONE);
         Value secret = new Value.Secret(Entries.of(Map.of("mtu", Values.number(1400))), source);
-        Value unknown = new Value.Later(source, new TreeSet<>());
 
-        for (Value options : List.of(secret, unknown)) {
-            assertThat(Specs.problems(HARDENED.with("options", options)))
-                    .containsExactly("host.real: " + Hardening.CANNOT_MERGE_ERROR + ".");
-            assertThat(EngineSpecReader.read(HARDENED.with("options", options)).get("options"))
-                    .isEqualTo(options);
+        assertThat(Specs.problems(HARDENED.with("options", secret)))
+                .containsExactly("host.real: " + Hardening.CANNOT_MERGE_ERROR + ".");
+        assertThat(EngineSpecReader.read(HARDENED.with("options", secret)).get("options"))
+                .isEqualTo(secret);
+    }
+
+    @Test
+    void needs_to_know_itself_and_the_keys_of_the_options() {
+        Value unknown = new Value.Later(new Value.Source("var.options", Entries.NONE), new TreeSet<>());
+
+        for (Entries spec : List.of(HARDENED.with("options", unknown), Entries.NONE.with("hardening", unknown))) {
+            assertThatThrownBy(() -> Specs.problems(spec)).isInstanceOf(UnknownFieldException.class);
         }
-        assertThat(Specs.problems(Entries.NONE.with("hardening", unknown))).hasSize(1);
     }
 
     @Test
