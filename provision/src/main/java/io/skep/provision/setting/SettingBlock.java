@@ -8,7 +8,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
@@ -34,6 +36,11 @@ public final class SettingBlock implements BlockType {
             Set.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, CommandSetting.ENVIRONMENT);
 
     private final SettingKind kind;
+
+    /** Decides which of a kind's records reads the other fields. */
+    private record Presence(MaybeKnown<Boolean> absent) {
+        static final SpecReader<Presence> READER = SpecReader.of(Presence.class);
+    }
 
     public SettingBlock(SettingKind kind) {
         this.kind = kind;
@@ -114,6 +121,9 @@ public final class SettingBlock implements BlockType {
         if (!SelectedHosts.usesSelf(spec.get("reboot"))) {
             // The hosts' engines carry out the reboot, and learn of it before anything is planned.
             fields.reboot().require();
+        }
+        if (!SelectedHosts.usesSelf(spec.get("absent"))) {
+            Presence.READER.read(spec).absent().require();
         }
         SettingProblems found = kind.problems(block.address(), spec);
         SortedMap<String, String> problems = found.errors();

@@ -134,6 +134,13 @@ final class CanaryProject {
         return this;
     }
 
+    /** Makes the sample of a setting's required path valid, which must be absolute. */
+    CanaryProject withAbsolutePaths() throws IOException {
+        String topology = Files.readString(directory.resolve("main.hcl"));
+        write("main.hcl", topology.replace("path = \"alpha\"", "path = \"/alpha\""));
+        return this;
+    }
+
     /** Gives every field that holds the canary a new value. The old one must stay hidden too. */
     void rotate() throws IOException {
         for (String name : List.of("skep.skepvars", "all.json", "alpha/Dockerfile")) {

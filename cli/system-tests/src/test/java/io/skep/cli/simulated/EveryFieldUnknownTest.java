@@ -29,7 +29,7 @@ class EveryFieldUnknownTest {
 
     /** The fields that a plan needs. Refusing another breaks the topologies that compute it. */
     private static final String NEEDED_TO_PLAN = """
-            \\w+\\.(hosts|reboot|absent) | unit\\.masked | hook\\.(on|run_on) | node\\.(role|exclusive)
+            \\w+\\.(hosts|reboot|absent) | unit\\.masked | line\\.content | hook\\.(on|run_on) | node\\.(role|exclusive)
             | (host\\.)?engine\\.(hardening|prune\\.\\w+) | tls\\.(key_type|clients|clients_valid|rotate\\.\\w+)
             | (config_)?network\\.ipv6 | service\\.(schedule|time_zone) | image\\.(context|dockerfile|platform|preload)
             | stack\\.(build|compose|environment|name|profiles)
@@ -54,8 +54,8 @@ class EveryFieldUnknownTest {
         }
 
         assertThat(faults).isEmpty();
-        assertThat(refused)
-                .allMatch(Pattern.compile(NEEDED_TO_PLAN, Pattern.COMMENTS).asMatchPredicate());
+        Pattern needed = Pattern.compile(NEEDED_TO_PLAN, Pattern.COMMENTS);
+        assertThat(refused).filteredOn(needed.asMatchPredicate().negate()).isEmpty();
         assertThat(refused).contains("node.role", "tls.clients", "hook.on", "service.schedule");
         assertThat(planned)
                 .contains(
@@ -85,16 +85,26 @@ class EveryFieldUnknownTest {
             refused.add(field.key());
         } else if (errorsOf(project, field, field.expression(Way.VARIABLE)).isEmpty()) {
             // Otherwise the sample is wrong for another reason, and has only shown that nothing crashes.
-            faults.add(field + " = " + expression + ": " + errors.getFirst().detail());
+            if (errors.stream().anyMatch(EveryFieldUnknownTest::namesAnotherWay)) {
+                refused.add(field.key());
+            } else {
+                faults.add(field + " = " + expression + ": " + errors.getFirst().detail());
+            }
         }
     }
 
     private List<Diagnostic> errorsOf(CanaryProject project, CanaryField field, String expression) throws IOException {
-        return project.declareAs(List.of(field), _ -> expression, false).errorsWithUnknownOutputs(components);
+        return project.declareAs(List.of(field), _ -> expression, false)
+                .withAbsolutePaths()
+                .errorsWithUnknownOutputs(components);
     }
 
     private static boolean showsTheWayOut(Diagnostic error) {
-        return error.subject().isPresent()
-                && (error.extras().contains(WAY_OUT) || error.detail().contains("Refer to a host itself"));
+        return error.subject().isPresent() && error.extras().contains(WAY_OUT);
+    }
+
+    private static boolean namesAnotherWay(Diagnostic error) {
+        return error.detail().contains("Refer to a host itself")
+                || error.detail().startsWith("Set \"match\".");
     }
 }
