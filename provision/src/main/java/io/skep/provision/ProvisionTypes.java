@@ -15,15 +15,18 @@ import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
 import io.skep.provision.engine.rules.RestartCauses;
+import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortWarning;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.FirewallType;
+import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.firewall.MemberType;
 import io.skep.provision.setting.ResticCheck;
 import io.skep.provision.setting.SettingBlock;
 import io.skep.provision.setting.SettingType;
 import io.skep.provision.setting.SettingsCheck;
+import io.skep.provision.setting.SettingsOrder;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
@@ -74,10 +77,13 @@ public final class ProvisionTypes {
                 .toList();
     }
 
-    /** Returns the ordering rules in the order in which the planner runs them. */
+    /** Returns the ordering rules and checks. The planner runs them by their stages. */
     public static List<OrderRule> rules() {
         return List.of(
                 new EnginesBeforeClients(),
+                new FirewallsAroundMembership(),
+                new SettingsOrder(),
+                new PreloadsBeforeServices(),
                 new SigningKeyRule(),
                 new RestartCauses(),
                 new OverwrittenSettingsWarning(),

@@ -34,36 +34,37 @@ import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.outage.AroundOutages;
+import io.skep.swarm.outage.CutOffNodes;
+import io.skep.swarm.outage.OutageOrder;
 import io.skep.swarm.recovery.RecoveryOperations;
 import io.skep.swarm.rules.ContentInUse;
-import io.skep.swarm.rules.DisruptionBatches;
 import io.skep.swarm.rules.DistinctPorts;
 import io.skep.swarm.rules.DistinctSubnets;
-import io.skep.swarm.rules.DrainsBeforeRollouts;
 import io.skep.swarm.rules.EngineBeforeSwarm;
 import io.skep.swarm.rules.ForbidSwarmReplacement;
-import io.skep.swarm.rules.KeepQuorum;
+import io.skep.swarm.rules.ImageChecksBeforeRemovals;
 import io.skep.swarm.rules.LegacyBeforeSwarmMode;
+import io.skep.swarm.rules.ManagerCountCheck;
 import io.skep.swarm.rules.ManualDrainWarning;
 import io.skep.swarm.rules.NetworkNameWarning;
 import io.skep.swarm.rules.NetworkReplacementWarning;
-import io.skep.swarm.rules.OneManagerEngineAtATime;
 import io.skep.swarm.rules.ProtectIngress;
-import io.skep.swarm.rules.ProviderObjectsInSwarm;
-import io.skep.swarm.rules.RemoveServicesBeforeNodes;
 import io.skep.swarm.rules.RequireManagerUnlock;
 import io.skep.swarm.rules.RequireQuorum;
+import io.skep.swarm.rules.ServicesAroundNodes;
 import io.skep.swarm.rules.SettingsAfterNodes;
 import io.skep.swarm.rules.StartFirstNeedsCapacity;
 import io.skep.swarm.rules.SubnetCapacity;
+import io.skep.swarm.rules.SwarmHandovers;
 import io.skep.swarm.rules.TeardownOrder;
 import io.skep.swarm.rules.TokensAfterJoins;
-import io.skep.swarm.rules.WorkersBeforeServices;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.ContentType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.stack.RenamedStacks;
 import io.skep.swarm.stack.StackBlock;
+import io.skep.swarm.verify.GraphCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -123,7 +124,7 @@ public final class SwarmTypes {
                 new StackBlock());
     }
 
-    /** Returns the ordering rules in the order in which the planner runs them. */
+    /** Returns the ordering rules and checks. The planner runs them by their stages. */
     public static List<OrderRule> rules() {
         return List.of(
                 new ForbidSwarmReplacement(),
@@ -132,7 +133,6 @@ public final class SwarmTypes {
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
-                new ProviderObjectsInSwarm(),
                 new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumeWriters(),
@@ -140,16 +140,18 @@ public final class SwarmTypes {
                 new VolumesAroundHosts(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
-                new KeepQuorum(),
-                new DisruptionBatches(),
-                new OneManagerEngineAtATime(),
+                new ManagerCountCheck(),
+                new OutageOrder(),
+                new AroundOutages(),
+                new CutOffNodes(),
+                new GraphCheck(),
+                new SwarmHandovers(),
+                new ImageChecksBeforeRemovals(),
                 new RequireManagerUnlock(),
                 new NewUnlockKey(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
-                new DrainsBeforeRollouts(),
-                new WorkersBeforeServices(),
-                new RemoveServicesBeforeNodes(),
+                new ServicesAroundNodes(),
                 new ProtectIngress(),
                 new ContentInUse(),
                 new NetworkReplacementWarning(),

@@ -9,10 +9,9 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.fake.FakePace;
@@ -165,9 +164,9 @@ final class FakeFleetCli {
     }
 
     /** A rule that rejects any resource named {@code square}. */
-    private record NoSquaresRule() implements OrderRule {
+    private record NoSquaresRule() implements PlanCheck {
         @Override
-        public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
+        public List<Diagnostic> check(PlanContext planContext) {
             return planContext.desiredAddresses("thing").stream()
                     .filter(address -> address.name().equals("square"))
                     .map(address -> Diagnostic.error("An invariant would be violated", address + " is a square."))

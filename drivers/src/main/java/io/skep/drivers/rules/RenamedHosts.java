@@ -21,13 +21,17 @@ import java.util.Optional;
 
 /**
  * Finds a machine that one host takes before another has given it up, as after a rename without a {@code moved} block, or when a
- * list of addresses shifts. The new host finds everything in place, and destroying the old one then takes it away. Runs after the
- * rules that order nodes.
+ * list of addresses shifts. The new host finds everything in place, and destroying the old one then takes it away.
  */
 public final class RenamedHosts implements OrderRule {
     private record NodeOutputs(Optional<String> nodeId) {}
 
     private static final SpecReader<NodeOutputs> NODE = SpecReader.of(NodeOutputs.class);
+
+    @Override
+    public Stage stage() {
+        return Stage.FINISHED;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -67,12 +71,29 @@ public final class RenamedHosts implements OrderRule {
                                 + (losesNode
                                         ? "would remove the node of both from the swarm."
                                         : "undoes what skep set up there, even if the former declares it too."))
-                .withHint("Add a moved block from " + host + " to " + successor + ", and keep name = \""
-                        + HostSpec.Stored.of(values).name().orElse(host.label()) + "\"."
-                        + (context.isStored(successor)
-                                ? " That address must be free, so move from count to the keys of a for_each."
-                                : ""));
+                .withHint(advice(context, host, values, successor));
         return losesNode ? problem : problem.asWarning();
+    }
+
+    private static String advice(PlanContext context, Address host, Entries values, Address successor) {
+        String move = "moved block from " + host + " to " + successor + ", and keep name = \""
+                + HostSpec.Stored.of(values).name().orElse(host.label()) + "\".";
+        if (!context.isStored(successor)) {
+            return "Add a " + move;
+        } else if (isSwap(context, host, successor)) {
+            return "The two hosts have exchanged their machines. Give each its own back: " + host + " has "
+                    + location(values).orElse("the one that " + successor + " names") + ".";
+        } else if (successor.isCounted()) {
+            return "Add a " + move + " That address must be free, so move from count to the keys of a for_each.";
+        }
+        return "If that is a mistake, give " + successor + " its own machine back. Otherwise remove " + successor
+                + " in an apply of its own, and then add a " + move;
+    }
+
+    /** Returns whether a host takes the machine of the one that takes its own. */
+    private static boolean isSwap(PlanContext context, Address host, Address successor) {
+        Optional<String> taken = context.spec(host).flatMap(RenamedHosts::location);
+        return taken.isPresent() && taken.equals(context.valuesBefore(successor).flatMap(RenamedHosts::location));
     }
 
     /** Returns whether a node joins only after another's steps, which then have left the machine. */

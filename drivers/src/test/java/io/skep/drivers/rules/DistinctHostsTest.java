@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.DesiredSpecsPlanContext;
 import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -26,7 +27,12 @@ class DistinctHostsTest {
         }
 
         @Override
-        public void orderAfter(Node later, Node earlier) {
+        public boolean prefer(Node later, Node earlier) {
+            throw new AssertionError("this rule adds no edges");
+        }
+
+        @Override
+        public void require(Node later, Node earlier) {
             throw new AssertionError("this rule adds no edges");
         }
 

@@ -15,6 +15,11 @@ import java.util.List;
 public final class ExpiryOutlivesResources implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.HOSTS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Node own : graph.steps(Expiry.ADDRESS)) {
             List<Node> others = graph.steps().stream()
@@ -22,11 +27,11 @@ public final class ExpiryOutlivesResources implements OrderRule {
                     .toList();
             Change change = context.change(Expiry.ADDRESS);
             if (change instanceof Change.Create) {
-                graph.orderAllAfter(others, own);
+                graph.preferAll(others, own);
             } else if (change instanceof Change.Delete) {
                 others.stream()
                         .filter(node -> context.change(node.step().address()) instanceof Change.Delete)
-                        .forEach(node -> graph.orderAfter(own, node));
+                        .forEach(node -> graph.prefer(own, node));
             }
         }
         return List.of();

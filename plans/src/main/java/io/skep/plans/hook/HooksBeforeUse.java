@@ -15,6 +15,11 @@ import java.util.SortedSet;
 public final class HooksBeforeUse implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.HOSTS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
         Hooks.of(context).specs().forEach((hook, values) -> {
@@ -24,7 +29,7 @@ public final class HooksBeforeUse implements OrderRule {
                             node.step() instanceof RunHook run && run.hook().equals(hook))
                     .toList();
             // The hook's own step waits for its dependencies.
-            graph.steps(hook).forEach(recorded -> graph.orderAllAfter(runs, recorded));
+            graph.steps(hook).forEach(recorded -> graph.preferAll(runs, recorded));
             SortedSet<Address> hosts = context.desiredAddresses(Kinds.HOST);
             spec.runOnHost()
                     .filter(host -> !runs.isEmpty() && !hosts.contains(host))

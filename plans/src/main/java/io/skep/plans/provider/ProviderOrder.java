@@ -19,10 +19,13 @@ import java.util.stream.Stream;
 
 /**
  * Adds the order that Terraform keeps among providers' resources, and that their direct dependencies do not give. A dependency
- * holds through resources that do not change, and an object is destroyed before what it depended on is updated. The rule gives way
- * to all earlier edges.
- */
+ * holds through resources that do not change, and an object is destroyed before what it depended on is updated. */
 public final class ProviderOrder implements OrderRule {
+    @Override
+    public Stage stage() {
+        return Stage.PROVIDERS;
+    }
+
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Node node : graph.steps()) {
@@ -30,7 +33,7 @@ public final class ProviderOrder implements OrderRule {
             if (node.step() instanceof ApplyObject || node.step() instanceof ReadData) {
                 changedDependencies(graph, address, context::dependencies)
                         .filter(earlier -> !(earlier.step() instanceof DestroyObject))
-                        .forEach(earlier -> graph.orderAllAfter(List.of(node), earlier));
+                        .forEach(earlier -> graph.prefer(node, earlier));
             }
         }
         for (Node node : graph.steps()) {
@@ -40,7 +43,7 @@ public final class ProviderOrder implements OrderRule {
                                 || (step.step() instanceof ApplyObject apply && !apply.creates()))
                         .toList();
                 if (!later.isEmpty()) {
-                    graph.orderAllAfter(later, node);
+                    graph.preferAll(later, node);
                 }
             }
         }

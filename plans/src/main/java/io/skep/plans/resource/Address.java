@@ -102,6 +102,11 @@ public record Address(String module, String kind, String name, Optional<String> 
                                 || levels.get(level).equals(others.get(level).block()));
     }
 
+    /** Returns whether this is an instance of a block or module with {@code count}, whose index can come to stand for another element. */
+    public boolean isCounted() {
+        return levels().stream().flatMap(level -> level.key().stream()).anyMatch(text -> !text.startsWith("\""));
+    }
+
     /** Returns the enclosing modules from the outermost inward, then this address, each without its module path. */
     public List<Address> levels() {
         Stream<Address> modules = MODULE.matcher(module)

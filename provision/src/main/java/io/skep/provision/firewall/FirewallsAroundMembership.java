@@ -18,10 +18,15 @@ import java.util.stream.Stream;
  * Opens the swarm ports before a node joins, and closes them after it has left. Dependencies would do that too, but
  * replacing a firewall would then replace its node.
  *
- * <p>This rule runs after the swarm's rules, and yields wherever they have ordered two steps the other way: the steps
+ * <p>This rule yields wherever the swarm's rules have ordered two steps the other way: the steps
  * that drain a replaced node, for example, precede the creation of its new firewall.
  */
 public final class FirewallsAroundMembership implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.HOSTS;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -31,7 +36,7 @@ public final class FirewallsAroundMembership implements OrderRule {
         List<Node> removals = steps(graph, RemoveFirewall.class);
         for (Node opening : concat(admissions, configurations)) {
             if (!(context.change(nodeOf(opening)) instanceof Change.Delete)) {
-                graph.orderAllAfter(graph.steps(nodeOf(opening)), opening);
+                graph.preferAll(graph.steps(nodeOf(opening)), opening);
             }
         }
         for (Node closing : concat(concat(revocations, removals), steps(graph, ReleaseFirewall.class))) {
@@ -73,7 +78,7 @@ public final class FirewallsAroundMembership implements OrderRule {
     }
 
     private static void order(StepGraph graph, List<Node> earlier, List<Node> later) {
-        earlier.forEach(step -> graph.orderAllAfter(later, step));
+        earlier.forEach(step -> graph.preferAll(later, step));
     }
 
     private static Address nodeOf(Node step) {

@@ -29,8 +29,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Orders the settings of each host by kind and around its engine, and rolls each block through the hosts in use. It runs after the
- * disruption rules and gives way to them, and to {@code depends_on}.
+ * Orders the settings of each host by kind and around its engine, and rolls each block through the hosts in use. It gives
+ * way to the order of outages, and to {@code depends_on}.
  */
 public final class SettingsOrder implements OrderRule {
 
@@ -59,6 +59,11 @@ public final class SettingsOrder implements OrderRule {
                     .path()
                     .orElse(""))
             .thenComparing(each -> each.step().address());
+
+    @Override
+    public Stage stage() {
+        return Stage.HOSTS;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -94,7 +99,7 @@ public final class SettingsOrder implements OrderRule {
         byHost.values().stream()
                 .flatMap(List::stream)
                 .filter(each -> each.step().rolling())
-                // The disruption rules order a swarm's restarts.
+                // OutageOrder orders a swarm's restarts.
                 .filter(each -> !each.spec().interruptsEngine()
                         || context.spec(each.step().target().node()).isEmpty())
                 .collect(Collectors.groupingBy(
@@ -233,10 +238,7 @@ public final class SettingsOrder implements OrderRule {
     /** Orders as much of a chain as is possible after a step. Returns false if that is none of it. */
     private static boolean order(StepGraph graph, Node earlier, List<Node> chain) {
         for (Node later : chain) {
-            if (graph.comesAfter(later, earlier)) {
-                return true;
-            } else if (!graph.comesAfter(/* later= */ earlier, /* earlier= */ later)) {
-                graph.orderAfter(later, earlier);
+            if (graph.comesAfter(later, earlier) || graph.prefer(later, earlier)) {
                 return true;
             }
         }

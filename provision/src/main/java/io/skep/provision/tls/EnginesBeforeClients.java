@@ -17,6 +17,11 @@ import java.util.List;
 public final class EnginesBeforeClients implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         List<Node> engines = graph.steps().stream()
                 .filter(node -> node.step().address().is(Kinds.ENGINE))
@@ -25,7 +30,7 @@ public final class EnginesBeforeClients implements OrderRule {
         for (Node node : graph.steps()) {
             Address client = node.step().address();
             if (node.step() instanceof IssueClientCertificate && planContext.change(client) instanceof Change.Update) {
-                engines.forEach(engine -> graph.orderAllAfter(List.of(node), engine));
+                engines.forEach(engine -> graph.prefer(node, engine));
             }
         }
         return List.of();

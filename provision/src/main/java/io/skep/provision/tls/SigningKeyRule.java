@@ -25,6 +25,11 @@ public final class SigningKeyRule implements OrderRule {
     private static final String CERTIFICATE_STATUS_PATH = "tls.certificate";
 
     @Override
+    public Stage stage() {
+        return Stage.CHECKS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         if (AuthorityType.canSignAfter(
                 planContext.observed(CertificateAuthority.ADDRESS), planContext.change(CertificateAuthority.ADDRESS))) {

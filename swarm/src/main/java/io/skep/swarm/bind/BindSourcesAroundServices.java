@@ -29,12 +29,15 @@ import java.util.TreeSet;
 /**
  * Creates and updates a service after the settings that provide its bind sources, and removes such a setting after the
  * services that mounted it have changed. A setting on any host counts, because a source may be on shared storage.
- *
- * <p>Runs after the rules that protect the swarm, and yields to them and to {@code depends_on}.
  */
 public final class BindSourcesAroundServices implements OrderRule {
     private static final int MAX_NAMES = 5;
     private static final Set<BindPath> ANY_SOURCE = Set.of(BindPath.ROOT);
+
+    @Override
+    public Stage stage() {
+        return Stage.MOUNTS;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -55,7 +58,7 @@ public final class BindSourcesAroundServices implements OrderRule {
         for (PathSetting setting : changed) {
             List<Node> users = affected(starts, setting);
             if (!users.isEmpty()) {
-                graph.orderAllAfter(users, graph.steps(setting.address()).getLast());
+                graph.preferAll(users, graph.steps(setting.address()).getLast());
             }
         }
         SortedMap<Address, SortedSet<Address>> usersOfMovedBlocks = new TreeMap<>();
@@ -66,7 +69,7 @@ public final class BindSourcesAroundServices implements OrderRule {
             }
             Node removal = graph.steps(setting.address()).getFirst();
             for (Node stop : users) {
-                graph.orderAllAfter(List.of(removal), stop);
+                graph.prefer(removal, stop);
                 if (context.change(setting.address()) instanceof Change.Replace
                         && stops.getOrDefault(stop, Set.of()).stream().anyMatch(setting::holds)
                         && !graph.comesAfter(removal, stop)) {

@@ -18,6 +18,11 @@ import java.util.Optional;
  */
 public final class BuildsBeforeDisruptions implements OrderRule {
     @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Node node : graph.steps()) {
@@ -32,7 +37,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                     .map(host -> host.engine())
                     .filter(engine -> context.change(engine) instanceof Change.Replace);
             if (replaced.isEmpty()) {
-                graph.orderAllAfter(
+                graph.preferAll(
                         graph.steps().stream()
                                 .filter(other -> other.isDisruptive())
                                 .toList(),
@@ -47,9 +52,9 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                                         + ", which this plan replaces along with other nodes that need the image to rejoin.")
                         .withHint("Apply the change to the image and the replacement of the hosts separately."));
             } else {
-                graph.steps(replaced.get()).forEach(step -> graph.orderAllAfter(graph.steps(build.address()), step));
+                graph.steps(replaced.get()).forEach(step -> graph.preferAll(graph.steps(build.address()), step));
             }
-            graph.orderAllAfter(
+            graph.preferAll(
                     graph.steps().stream()
                             .filter(other -> other.step().address().is(Kinds.SERVICE))
                             .toList(),

@@ -17,10 +17,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Moves a declared volume before its host is drained, and brings it to a host only when that has joined. Runs before the disruption
- * rules, which give way to these edges but still take the nodes one at a time.
+ * Moves a declared volume before its host is drained, and brings it to a host only when that has joined. The outages
+ * follow these edges, but still take the nodes one at a time.
  */
 public final class VolumesAroundHosts implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -38,7 +43,7 @@ public final class VolumesAroundHosts implements OrderRule {
             if (!context.dependencies(address).contains(volume)
                     && (LocalVolumeSpec.mountedBy(service).contains(spec.name())
                             || !LocalVolumeSpec.unknownSources(service).isEmpty())) {
-                graph.orderAllAfter(graph.steps(address), steps.getLast());
+                graph.preferAll(graph.steps(address), steps.getLast());
             }
         }
     }
@@ -56,11 +61,11 @@ public final class VolumesAroundHosts implements OrderRule {
             List<Node> own = graph.steps(service);
             if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
                     .contains(removal.name())) {
-                graph.orderAllAfter(own, steps.getLast());
+                graph.preferAll(own, steps.getLast());
             } else if (!own.isEmpty()
                     && LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
                             .contains(removal.name())) {
-                order(graph, own.getLast(), steps.getFirst());
+                graph.prefer(steps.getFirst(), own.getLast());
             }
         }
     }
@@ -85,8 +90,10 @@ public final class VolumesAroundHosts implements OrderRule {
                 if (!leading.equals(steps)) {
                     // The leader moves this volume between its own steps.
                     int position = graph.steps(volume).indexOf(step);
-                    ordered &= position == 0 || order(graph, graph.steps(volume).get(position - 1), leading.get(index));
-                    ordered &= order(graph, leading.get(index), step);
+                    ordered &= position == 0
+                            || graph.prefer(
+                                    leading.get(index), graph.steps(volume).get(position - 1));
+                    ordered &= graph.prefer(step, leading.get(index));
                 }
             }
             if (!ordered) {
@@ -122,12 +129,12 @@ public final class VolumesAroundHosts implements OrderRule {
                 }
                 if (routes.hasLeftBy(host, leg)) {
                     // Only a new member is of no use before its steps.
-                    ordered &= order(graph, own.getLast(), step) || context.change(resource) instanceof Change.Update;
+                    ordered &= graph.prefer(step, own.getLast()) || context.change(resource) instanceof Change.Update;
                 } else if (context.change(resource) instanceof Change.Create
                         && (resource.is(Kinds.PACKAGE) || resource.is(Kinds.RESTIC))) {
-                    order(graph, own.getLast(), step);
+                    graph.prefer(step, own.getLast());
                 } else {
-                    ordered &= order(graph, step, own.getFirst());
+                    ordered &= graph.prefer(own.getFirst(), step);
                 }
             }
         }
@@ -151,12 +158,7 @@ public final class VolumesAroundHosts implements OrderRule {
                         context,
                         Address.parseReference(
                                 Kinds.HOST, BackupSpec.of(replace.before()).host()))) {
-            order(graph, graph.steps(volume).getLast(), graph.steps(backup).getFirst());
+            graph.prefer(graph.steps(backup).getFirst(), graph.steps(volume).getLast());
         }
-    }
-
-    private static boolean order(StepGraph graph, Node earlier, Node later) {
-        graph.orderAllAfter(List.of(later), earlier);
-        return graph.comesAfter(later, earlier);
     }
 }

@@ -46,6 +46,11 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
         return Optional.of(new PlannedSubnets(explicit, AddressPool.subnets(pools), usableAddresses));
     }
 
+    /** Returns the subnets among a network's attributes. */
+    public static List<Cidr> in(Entries values) {
+        return AddressPool.subnets(AddressPool.of(values));
+    }
+
     /** Formats the IPv4 subnets for a message. */
     public String format() {
         return subnets.stream()

@@ -15,6 +15,7 @@ import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.node.drain.AwaitTasks;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.JoinNode;
@@ -70,6 +71,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         boolean replaced = context.change(address) instanceof Change.Replace;
         Hooks hooks = Hooks.of(context);
         steps.addAll(hooks.steps(HookEvent.AFTER_JOIN, address, replaced ? RunHook.REPLACE : RunHook.CREATE));
+        AwaitTasks.planFor(address, context).ifPresent(steps::add);
         if (replaced && !NodeSpec.of(desired).isDrained()) {
             steps.addAll(hooks.steps(HookEvent.AFTER_RETURN, address, RunHook.REPLACE));
         }

@@ -35,6 +35,7 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.ActivateNode;
+import io.skep.swarm.node.drain.AwaitTasks;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.DrainManually;
@@ -306,6 +307,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                 Map.entry("NoteServices", SnapshotServices.class),
                 Map.entry("MakeWay", DrainForUpgrade.class),
                 Map.entry("CheckUpgraded", CheckUpgraded.class),
+                Map.entry("AwaitTasks", AwaitTasks.class),
                 Map.entry("SpareNode", CheckQuorum.class),
                 Map.entry("AwaitNode", AwaitNode.class),
                 Map.entry("VacateNode", DrainManually.class),

@@ -37,6 +37,11 @@ public final class DistinctPorts implements OrderRule {
     }
 
     @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
@@ -68,7 +73,7 @@ public final class DistinctPorts implements OrderRule {
             if (releasingStep.step() instanceof RemoveService || releasingStep.step() instanceof UpdateService) {
                 for (PortClaim held : claims(service, observedValues(context, service))) {
                     for (Node claimingStep : claimingSteps(graph, held, claimsByPort)) {
-                        Ordering.order(graph, releasingStep, claimingStep);
+                        graph.prefer(claimingStep, releasingStep);
                         if (!graph.comesAfter(claimingStep, releasingStep)) {
                             errors.add(portInUseError(
                                     context, held, claimingStep.step().address()));

@@ -5,10 +5,10 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Initializes the swarm only after the engine of its first manager is installed. The rule is needed because the swarm's
@@ -18,20 +18,26 @@ import java.util.List;
 public final class EngineBeforeSwarm implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {
-                orderAfterEngine(graph, init.host(), node);
+                stepsOfEngine(graph, init.host()).forEach(earlier -> graph.require(node, earlier));
                 Ordering.stepsOf(graph, UnlockNode.class)
-                        .forEach(unlock -> orderAfterEngine(graph, unlock.step().address(), unlock));
+                        .forEach(unlock -> stepsOfEngine(graph, unlock.step().address())
+                                .forEach(earlier -> graph.prefer(unlock, earlier)));
             }
         }
         return List.of();
     }
 
-    private static void orderAfterEngine(StepGraph graph, Address host, StepGraph.Node later) {
-        for (String kind : List.of(Kinds.HOST, Kinds.ENGINE)) {
-            graph.steps(host.as(kind)).forEach(earlier -> Ordering.order(graph, earlier, later));
-        }
+    private static List<StepGraph.Node> stepsOfEngine(StepGraph graph, Address host) {
+        return Stream.of(host.host(), host.engine())
+                .flatMap(resource -> graph.steps(resource).stream())
+                .toList();
     }
 }

@@ -14,10 +14,13 @@ import java.util.List;
  * Checks the new images of all replaced services before any of them is removed. A service that fails its check stays, and holds
  * on to a network that is being replaced, so another service of that network could not be created again. The checks wait
  * for the nodes that join, which may be the only ones that can run an image.
- *
- * <p>Runs after the other rules, and gives way to their order.
  */
 public final class ImageChecksBeforeRemovals implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.IMAGES;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -29,8 +32,8 @@ public final class ImageChecksBeforeRemovals implements OrderRule {
                 .filter(node -> node.step() instanceof CheckServiceImage)
                 .toList();
         if (!checks.isEmpty()) {
-            checks.forEach(check -> graph.orderAllAfter(removals, check));
-            Ordering.additions(graph, _ -> true).forEach(addition -> graph.orderAllAfter(checks, addition.last()));
+            checks.forEach(check -> graph.preferAll(removals, check));
+            Ordering.additions(graph, _ -> true).forEach(addition -> graph.preferAll(checks, addition.last()));
         }
         return List.of();
     }

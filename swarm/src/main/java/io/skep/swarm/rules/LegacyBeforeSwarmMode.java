@@ -35,22 +35,27 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
             List.of("cluster-store", "cluster-advertise", "cluster-store-opts");
 
     @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> managers = removalSteps(graph, LegacyRole.MANAGER);
         List<Node> agents = removalSteps(graph, LegacyRole.AGENT);
-        managers.forEach(manager -> agents.forEach(agent -> Ordering.order(graph, manager, agent)));
+        managers.forEach(manager -> agents.forEach(agent -> graph.prefer(agent, manager)));
         List<Node> removals = new ArrayList<>(managers);
         removals.addAll(agents);
         for (Node removal : removals) {
             Address host = removal.step().address().host();
-            graph.steps(host.engine()).forEach(later -> Ordering.order(graph, removal, later));
+            graph.steps(host.engine()).forEach(later -> graph.prefer(later, removal));
             for (Node later : graph.steps()) {
                 boolean entersSwarmMode =
                         (later.step() instanceof InitSwarm init && init.host().equals(host))
                                 || (later.step() instanceof JoinNode join
                                         && join.address().host().equals(host));
                 if (entersSwarmMode) {
-                    Ordering.order(graph, removal, later);
+                    graph.prefer(later, removal);
                 }
             }
         }

@@ -26,6 +26,11 @@ import java.util.TreeSet;
 public final class ProtectIngress implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> ingressSteps = graph.steps().stream()
                 .filter(node -> node.step().address().is(Kinds.NETWORK))
@@ -57,9 +62,9 @@ public final class ProtectIngress implements OrderRule {
                 if (node.step() instanceof CreateService create
                         && publishesThroughIngress(create.spec())
                         && change.step() instanceof CreateNetwork) {
-                    Ordering.order(graph, change, node);
+                    graph.prefer(node, change);
                 } else if (node.step() instanceof RemoveService) {
-                    Ordering.order(graph, node, change);
+                    graph.prefer(change, node);
                 }
             }
         }

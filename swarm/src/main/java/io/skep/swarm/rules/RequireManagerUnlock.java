@@ -3,6 +3,7 @@ package io.skep.swarm.rules;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -15,7 +16,6 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
-import io.skep.swarm.node.model.EngineOutage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +28,11 @@ import java.util.Set;
 public final class RequireManagerUnlock implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.CHECKS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         boolean autolockConfigured =
                 SwarmSpec.desired(context).autolock().known().isPresent();
@@ -38,7 +43,7 @@ public final class RequireManagerUnlock implements OrderRule {
         unlockedOrDemoted.addAll(Ordering.addressesWith(graph, DemoteNode.class));
         return context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> !unlockedOrDemoted.contains(node)
-                        && restarts(graph, context, node)
+                        && context.effects().has(node.host(), Effect.EngineDown.class)
                         && mayBeManager(context, node))
                 .map(node -> Diagnostic.error(
                                 "A manager would stay locked",
@@ -54,12 +59,6 @@ public final class RequireManagerUnlock implements OrderRule {
                         && !unreachable.nextSteps().isEmpty()
                 ? unreachable.nextSteps()
                 : List.of(NextStep.manual("Make the node reachable. If you use -target, add -target='" + node + "'."));
-    }
-
-    private static boolean restarts(StepGraph graph, PlanContext context, Address node) {
-        return (EngineOutage.updatesRunningEngine(context.change(node.engine()))
-                        && EngineOutage.isPlanned(context, node))
-                || Ordering.reboots(graph, context, node.host());
     }
 
     private static boolean mayBeManager(PlanContext context, Address node) {

@@ -21,6 +21,11 @@ import java.util.stream.Collectors;
 public final class RequireQuorum implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.CHECKS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         if (!(context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable)
                 || graph.steps().isEmpty()) {

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -18,10 +19,13 @@ import java.util.Set;
  * Updates the swarm's settings only after unavailable nodes have returned. A root CA rotation waits for every node, and
  * a locked manager needs the previous unlock key. New nodes join after the update, except for managers that the quorum
  * needs earlier.
- *
- * <p>This rule runs after the rules for managers and never contradicts their order.
  */
 public final class SettingsAfterNodes implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -32,17 +36,18 @@ public final class SettingsAfterNodes implements OrderRule {
     private static void orderUpdate(StepGraph graph, PlanContext context, Node update) {
         Set<Address> returning = Ordering.addressesWith(graph, CheckUpgraded.class);
         returning.addAll(Ordering.addressesWith(graph, UnlockNode.class));
-        returning.forEach(node -> Ordering.order(graph, graph.steps(node).getLast(), update));
+        returning.forEach(node -> graph.prefer(update, graph.steps(node).getLast()));
         // Wait for reboots even if the plan excludes the node, because a manager must not go down while autolock is
         // being enabled.
         context.desiredAddresses(Kinds.NODE).stream()
-                .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.host()))
-                .forEach(node -> Ordering.order(graph, graph.steps(node.host()).getLast(), update));
+                .filter(node -> !returning.contains(node)
+                        && graph.steps(node.host()).stream().anyMatch(step -> step.has(Effect.RestartsMachine.class)))
+                .forEach(node -> graph.prefer(update, graph.steps(node.host()).getLast()));
         Set<Address> managers = Ordering.addedManagers(graph);
         Ordering.additions(graph, managers::contains).stream()
                 .filter(addition -> graph.comesAfter(update, addition.first()))
-                .forEach(addition -> Ordering.order(graph, addition.last(), update));
-        graph.orderAllAfter(
+                .forEach(addition -> graph.prefer(update, addition.last()));
+        graph.preferAll(
                 Ordering.additions(graph, node -> !returning.contains(node)).stream()
                         .map(StepRange::first)
                         .toList(),

@@ -27,10 +27,20 @@ import java.util.stream.Stream;
 public final class TeardownOrder implements OrderRule {
 
     private static final int MAX_NAMED_HOSTS = 5;
+    private static final Set<String> PROVIDER_TYPES =
+            Set.of("docker_service", "docker_secret", "docker_config", "docker_network");
     private static final Set<String> OBJECT_KINDS = Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG);
 
     @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        if (context.change(Cluster.ADDRESS) instanceof Change.Delete) {
+            destroyProviderObjectsFirst(graph, context);
+        }
         if (!isAbandoned(graph, context)) {
             return List.of();
         }
@@ -50,11 +60,11 @@ public final class TeardownOrder implements OrderRule {
         leaves.forEach(leave -> orderLeave(graph, context, leave));
         for (Node abandon : Ordering.stepsOf(graph, AbandonSwarm.class)) {
             orderAbandonment(graph, context, abandon, objects);
-            graph.orderAllAfter(deletions, abandon);
+            deletions.forEach(deletion -> graph.require(deletion, abandon));
         }
         for (Node dissolve : Ordering.stepsOf(graph, DissolveSwarm.class)) {
-            deletions.forEach(deletion -> Ordering.order(graph, deletion, dissolve));
-            graph.orderAllAfter(objects, dissolve);
+            deletions.forEach(deletion -> graph.prefer(dissolve, deletion));
+            graph.preferAll(objects, dissolve);
         }
         List<String> survivors =
                 leaves.stream().map(leave -> leave.step().target().label()).toList();
@@ -64,6 +74,20 @@ public final class TeardownOrder implements OrderRule {
                         "An interrupted destroy has ended the swarm",
                         "This plan stops the tasks that still run on " + Wording.list(survivors, MAX_NAMED_HOSTS)
                                 + ". The hosts keep their images and volumes."));
+    }
+
+    /** The Docker provider cannot remove what it has in the swarm once that is gone, however the swarm ends. */
+    private static void destroyProviderObjectsFirst(StepGraph graph, PlanContext context) {
+        List<Node> teardown = Stream.concat(Stream.of(Cluster.ADDRESS), context.addresses(Kinds.NODE).stream())
+                .flatMap(address -> graph.steps(address).stream().limit(1))
+                .toList();
+        // A network that the VMs themselves are on already comes after them, and stays there.
+        graph.steps().stream()
+                .filter(node -> PROVIDER_TYPES.contains(node.step().address().kind())
+                        && context.change(node.step().address()) instanceof Change.Delete
+                        && teardown.stream().noneMatch(step -> graph.comesAfter(node, step)))
+                .toList()
+                .forEach(node -> graph.preferAll(teardown, node));
     }
 
     /** Returns whether this plan or an interrupted one abandons the swarm. */
@@ -77,9 +101,9 @@ public final class TeardownOrder implements OrderRule {
         Address host = leave.step().target();
         for (Address resource : List.of(host, host.engine())) {
             if (context.change(resource) instanceof Change.Delete) {
-                graph.orderAllAfter(graph.steps(resource), leave);
+                graph.preferAll(graph.steps(resource), leave);
             } else {
-                graph.steps(resource).forEach(step -> Ordering.order(graph, step, leave));
+                graph.steps(resource).forEach(step -> graph.prefer(leave, step));
             }
         }
     }
@@ -88,12 +112,12 @@ public final class TeardownOrder implements OrderRule {
         List<Node> nodes = context.addresses(Kinds.NODE).stream()
                 .flatMap(node -> graph.steps(node).stream())
                 .toList();
-        graph.orderAllAfter(nodes, abandon);
+        graph.preferAll(nodes, abandon);
         // A database role, for example, must be dropped while its service runs.
         Stream<Node> dependents = Stream.concat(
                 Stream.concat(objects.stream(), nodes.stream()).flatMap(node -> graph.predecessors(node).stream()),
                 graph.steps().stream()
-                        .filter(node -> RemoveServicesBeforeNodes.removesFromSwarm(node.step())
+                        .filter(node -> ServicesAroundNodes.removesFromSwarm(node.step())
                                 || context.storedDependencies(node.step().address())
                                         .contains(Cluster.ADDRESS)));
         List<Node> earlier = dependents
@@ -105,19 +129,19 @@ public final class TeardownOrder implements OrderRule {
                 .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
                 .toList();
         for (Node node : earlier) {
-            Ordering.order(graph, node, abandon);
-            if (RemoveServicesBeforeNodes.removesFromSwarm(node.step())) {
-                graph.orderAllAfter(providerSteps, node);
+            graph.prefer(abandon, node);
+            if (ServicesAroundNodes.removesFromSwarm(node.step())) {
+                graph.preferAll(providerSteps, node);
             }
         }
-        graph.orderAllAfter(objects, abandon);
+        graph.preferAll(objects, abandon);
     }
 
     private static boolean endsWithSwarm(PlanContext context, Step step) {
         Address address = step.address();
         return context.change(address) instanceof Change.Forget
                 ? OBJECT_KINDS.contains(address.kind())
-                : RemoveServicesBeforeNodes.removesFromSwarm(step) && !mayHaveDataElsewhere(context, address);
+                : ServicesAroundNodes.removesFromSwarm(step) && !mayHaveDataElsewhere(context, address);
     }
 
     /** skep cannot tell what is behind a path on a host, so every mount counts that a task can write to. */

@@ -13,9 +13,14 @@ import java.util.List;
 public final class TokensAfterJoins implements OrderRule {
 
     @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Node rotation : Ordering.stepsOf(graph, RotateJoinTokens.class)) {
-            Ordering.stepsOf(graph, JoinNode.class).forEach(join -> Ordering.order(graph, join, rotation));
+            Ordering.stepsOf(graph, JoinNode.class).forEach(join -> graph.prefer(rotation, join));
         }
         return List.of();
     }

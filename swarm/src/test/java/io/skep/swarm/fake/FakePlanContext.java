@@ -2,13 +2,19 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A {@link PlanContext} whose desired specs, observed states and changes are set by the test. */
 public final class FakePlanContext implements PlanContext {
@@ -17,6 +23,7 @@ public final class FakePlanContext implements PlanContext {
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final TreeMap<Address, Change> changes = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
+    private List<Effect> effects = List.of();
 
     /** Adds a resource to the desired state. */
     public FakePlanContext withDesired(Address address, Entries spec) {
@@ -67,5 +74,28 @@ public final class FakePlanContext implements PlanContext {
     @Override
     public Change change(Address address) {
         return changes.getOrDefault(address, new Change.NoOp(address));
+    }
+
+    /** Sets the effects of the plan's steps. */
+    public FakePlanContext withEffects(List<Effect> declared) {
+        effects = List.copyOf(declared);
+        return this;
+    }
+
+    @Override
+    public PlanEffects effects() {
+        return new PlanEffects(effects);
+    }
+
+    /** A resource that a step acts on counts too, so that a test need not spell out its change. */
+    @Override
+    public SortedSet<Address> addresses(String kind) {
+        return Stream.of(
+                        desired.keySet().stream(),
+                        changes.keySet().stream(),
+                        effects.stream().map(Effect::subject))
+                .flatMap(Function.identity())
+                .filter(address -> address.is(kind))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

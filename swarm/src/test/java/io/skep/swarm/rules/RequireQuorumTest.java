@@ -10,6 +10,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.RotateJoinTokens;
 import java.util.List;

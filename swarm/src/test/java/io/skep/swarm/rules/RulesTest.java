@@ -20,11 +20,13 @@ import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.outage.OutageOrder;
 import io.skep.swarm.service.ServiceType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,7 +48,7 @@ class RulesTest {
                 .with(joinSteps(A, "manager"))
                 .with(joinSteps(B, "manager"))
                 .with(joinSteps(C, "worker"));
-        graph.applyRules(planKeepingSwarm(), new KeepQuorum());
+        graph.applyRules(planKeepingSwarm(), new OutageOrder());
         assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:JoinNode"))
                 .isTrue();
         assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.c:JoinNode"))
@@ -60,7 +62,7 @@ class RulesTest {
                 .with(removalSteps(A, "manager"))
                 .with(removalSteps(B, "manager"))
                 .with(joinSteps(C, "manager"));
-        graph.applyRules(planKeepingSwarm(), new KeepQuorum());
+        graph.applyRules(planKeepingSwarm(), new OutageOrder());
         assertThat(graph.sequentialOrder())
                 .containsExactly(
                         "node.c:JoinNode",
@@ -85,7 +87,7 @@ class RulesTest {
                 .withObserved(B.as("host"), new Observed.Unreachable("b does not answer"));
         TestStepGraph graph =
                 new TestStepGraph().with(removalSteps(A, "manager")).with(removalSteps(B, "manager"));
-        graph.applyRules(plan, new KeepQuorum());
+        graph.applyRules(plan, new OutageOrder());
         assertThat(graph.isOrdered("node.b:RemoveNode", "node.a:DemoteNode")).isTrue();
     }
 
@@ -94,7 +96,7 @@ class RulesTest {
         TestStepGraph graph = new TestStepGraph()
                 .with(roleChangeSteps(A, "manager", "worker"))
                 .with(roleChangeSteps(B, "worker", "manager"));
-        graph.applyRules(planKeepingSwarm(), new KeepQuorum());
+        graph.applyRules(planKeepingSwarm(), new OutageOrder());
         assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "node.a:DemoteNode"))
                 .isTrue();
     }
@@ -106,7 +108,8 @@ class RulesTest {
         for (int index = 0; index < managers; index++) {
             plan.withDesired(Address.of("node", "m" + index), Fleet.spec("manager"));
         }
-        List<Diagnostic> diagnostics = new TestStepGraph().applyRules(plan, new KeepQuorum());
+
+        List<Diagnostic> diagnostics = new ManagerCountCheck().check(plan);
         assertThat(diagnostics.stream().map(Diagnostic::summary).toList())
                 .isEqualTo(summary.isEmpty() ? List.of() : List.of(summary));
         assertThat(diagnostics).allMatch(each -> each.severity() == Severity.WARNING);
@@ -117,15 +120,12 @@ class RulesTest {
         for (FakePlanContext plan : List.of(
                 new FakePlanContext().withDesired(A, Fleet.spec("worker")),
                 new FakePlanContext().withDesired(WEB, Entries.NONE))) {
-            assertThat(new TestStepGraph().applyRules(plan, new KeepQuorum()))
-                    .singleElement()
-                    .satisfies(each -> {
-                        assertThat(each.severity()).isEqualTo(Severity.ERROR);
-                        assertThat(each.hint()).contains("Add swarm { role = \"manager\" } to a host block.");
-                    });
+            assertThat(new ManagerCountCheck().check(plan)).singleElement().satisfies(each -> {
+                assertThat(each.severity()).isEqualTo(Severity.ERROR);
+                assertThat(each.hint()).contains("Add swarm { role = \"manager\" } to a host block.");
+            });
         }
-        assertThat(new TestStepGraph().applyRules(new FakePlanContext(), new KeepQuorum()))
-                .isEmpty();
+        assertThat(new ManagerCountCheck().check(new FakePlanContext())).isEmpty();
     }
 
     @Test
@@ -135,7 +135,7 @@ class RulesTest {
                 .with(new NetworkType().createSteps(new Change.Create(NET, Entries.NONE, false), planKeepingSwarm()))
                 .with(joinSteps(B, "worker"))
                 .with(roleChangeSteps(C, "worker", "worker"));
-        graph.applyRules(planKeepingSwarm(), new WorkersBeforeServices());
+        graph.applyRules(planKeepingSwarm(), new ServicesAroundNodes());
         assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "service.web:CreateService"))
                 .isTrue();
         assertThat(graph.isOrdered("node.c:ApplyNodeSettings", "service.web:CreateService"))
@@ -177,27 +177,34 @@ class RulesTest {
         Address engine = Address.of("engine", "a");
         destroyPlan.withChange(new Change.Delete(engine, Entries.NONE, "destroy"));
         graph.with(List.of(new Configure(engine)));
-        graph.applyRules(destroyPlan, new RemoveServicesBeforeNodes());
+        graph.applyRules(destroyPlan, new ServicesAroundNodes());
         assertThat(graph.sequentialOrder())
                 .endsWith("node.a:RemoveNode", "swarm.cluster:DissolveSwarm", "engine.a:Configure");
     }
 
     @Test
-    void manager_engines_change_one_at_a_time_and_worker_engines_concurrently() {
-        FakePlanContext plan = planKeepingSwarm();
+    void manager_engines_restart_one_at_a_time_and_those_outside_the_swarm_concurrently() {
+        FakePlanContext plan = new FakePlanContext();
         TestStepGraph graph = new TestStepGraph();
-        for (String name : List.of("a", "b", "c", "d")) {
+        Observed.Present manager = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
+        for (String name : List.of("a", "b", "c", "d", "e")) {
             Address engine = Address.of("engine", name);
-            plan.withDesired(engine.as("node"), Fleet.spec(name.compareTo("c") < 0 ? "manager" : "worker"));
+            if (name.compareTo("d") < 0) {
+                plan.withDesired(engine.node(), Fleet.spec("manager"))
+                        .withObserved(engine.node(), manager)
+                        .withObserved(engine.host(), manager);
+            }
             plan.withChange(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
             graph.with(List.of(new Configure(engine), new Restart(engine)));
         }
         graph.with(roleChangeSteps(B, "manager", "worker"));
-        graph.applyRules(plan, new OneManagerEngineAtATime());
-        assertThat(graph.isOrdered("engine.a:Restart", "engine.b:Configure")).isTrue();
-        assertThat(graph.isOrdered("engine.b:Restart", "node.b:DemoteNode")).isTrue();
-        assertThat(graph.isOrdered("engine.c:Restart", "engine.d:Configure")).isFalse();
-        assertThat(graph.isOrdered("engine.a:Restart", "engine.c:Configure")).isFalse();
+
+        assertThat(graph.applyRules(plan, new OutageOrder())).isEmpty();
+
+        assertThat(graph.isOrdered("engine.a:Restart", "engine.b:Restart")).isTrue();
+        assertThat(graph.isOrdered("engine.c:Restart", "node.b:DemoteNode")).isTrue();
+        assertThat(graph.isOrdered("engine.d:Restart", "engine.e:Restart")).isFalse();
+        assertThat(graph.isOrdered("engine.a:Restart", "engine.d:Restart")).isFalse();
     }
 
     @ParameterizedTest
@@ -216,7 +223,7 @@ class RulesTest {
         Address engine = Address.of("engine", "a");
         plan.withChange(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
         List<Diagnostic> diagnostics =
-                new TestStepGraph().with(List.of(new Restart(engine))).applyRules(plan, new OneManagerEngineAtATime());
+                new TestStepGraph().with(List.of(new Restart(engine))).applyRules(plan, new OutageOrder());
         assertThat(diagnostics.stream().map(each -> each.severity().name()).toList())
                 .isEqualTo(severity.isEmpty() ? List.of() : List.of(severity));
     }
@@ -240,8 +247,7 @@ class RulesTest {
         }
         graph.with(List.of(new DemoteNode(C, DemoteNode.SWARM_STAYS), new JoinNode(C, Fleet.spec("manager"))));
 
-        assertThat(graph.applyRules(plan, new OneManagerEngineAtATime(), new KeepQuorum()))
-                .isEmpty();
+        assertThat(graph.applyRules(plan, new OutageOrder())).isEmpty();
 
         assertThat(graph.isOrdered("node.c:JoinNode", "engine.a:Restart")).isTrue();
         assertThat(graph.isOrdered("engine.a:Restart", "engine.b:Restart")).isTrue();
@@ -264,7 +270,7 @@ class RulesTest {
                             : List.of(new Restart(engine)));
         }
 
-        assertThat(graph.applyRules(plan, new OneManagerEngineAtATime())).isEmpty();
+        assertThat(graph.applyRules(plan, new OutageOrder())).isEmpty();
 
         assertThat(graph.isOrdered("engine.c:Restart", "engine.a:Restart")).isTrue();
         assertThat(graph.isOrdered("node.c:JoinNode", "engine.a:Restart")).isTrue();
@@ -288,8 +294,7 @@ class RulesTest {
                             : List.of(new Restart(engine), new JoinNode(Fleet.node(name), Fleet.spec("manager"))));
         }
 
-        assertThat(graph.applyRules(plan, new KeepQuorum(), new OneManagerEngineAtATime()))
-                .isEmpty();
+        assertThat(graph.applyRules(plan, new OutageOrder())).isEmpty();
 
         assertThat(graph.isOrdered("node.c:JoinNode", "engine.a:Restart")).isTrue();
         assertThat(graph.isOrdered("node.c:JoinNode", "engine.b:Restart")).isTrue();
@@ -310,7 +315,7 @@ class RulesTest {
                 .with(List.of(new Restart(engine)))
                 .with(List.of(new DemoteNode(C, DemoteNode.SWARM_STAYS)));
 
-        assertThat(graph.applyRules(plan, new OneManagerEngineAtATime())).isEmpty();
+        assertThat(graph.applyRules(plan, new OutageOrder())).isEmpty();
 
         assertThat(graph.isOrdered("engine.a:Restart", "node.c:DemoteNode")).isTrue();
     }
@@ -329,7 +334,7 @@ class RulesTest {
                 .with(List.of(new Restart(engine)))
                 .with(List.of(new DemoteNode(B, DemoteNode.SWARM_STAYS)));
 
-        assertThat(graph.applyRules(plan, new OneManagerEngineAtATime()))
+        assertThat(graph.applyRules(plan, new OutageOrder()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.summary()).isEqualTo("The only manager's engine may restart"));
 

@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.ServiceType;

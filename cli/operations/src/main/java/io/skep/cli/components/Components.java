@@ -2,19 +2,15 @@ package io.skep.cli.components;
 
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
+import io.skep.cli.preload.BypassedArchives;
 import io.skep.cli.simulation.RoutingConnections;
 import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.provider.CloudInitType;
 import io.skep.drivers.registry.Drivers;
-import io.skep.drivers.rules.DataPathPortWarning;
-import io.skep.drivers.rules.DeclaredJumpHosts;
-import io.skep.drivers.rules.DeclaredVms;
-import io.skep.drivers.rules.DistinctHosts;
+import io.skep.drivers.rules.HostRules;
 import io.skep.drivers.rules.ImpliedHostImports;
-import io.skep.drivers.rules.RenamedHosts;
-import io.skep.drivers.rules.SuccessorHostKeys;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.Backends;
@@ -37,6 +33,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hook.HookBlock;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.HooksBeforeUse;
+import io.skep.plans.order.LossesLast;
+import io.skep.plans.provider.ProviderHandovers;
 import io.skep.plans.provider.ProviderOrder;
 import io.skep.plans.provider.ProviderType;
 import io.skep.plans.provider.protocol.Providers;
@@ -44,16 +42,13 @@ import io.skep.plans.resource.Address;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.step.EngineOutageSteps;
+import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.InstallBuildx;
-import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.setting.HostSettings;
-import io.skep.provision.setting.SettingsOrder;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.data.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
-import io.skep.swarm.rules.ImageChecksBeforeRemovals;
-import io.skep.swarm.rules.ProviderResourcesAroundHosts;
 import io.skep.swarm.service.ServiceType;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +64,7 @@ import java.util.stream.Stream;
  *
  * @param resourceTypes all resource types
  * @param blocks all top-level block types of a topology; those of {@link Declared} types are added
- * @param rules the ordering rules, in the order in which they are applied
+ * @param rules the ordering rules and checks, which the planner runs by their stages
  * @param connectionFactory creates the host connections of one run from the data directory and the clock
  * @param providers what stands in for the installed providers, in a simulation
  */
@@ -118,29 +113,15 @@ public record Components(
         blocks.addAll(SwarmTypes.blocks());
         blocks.add(new HookBlock());
         List<OrderRule> rules = new ArrayList<>();
-        rules.add(new VmsAroundDrains());
-        rules.add(new JumpHostsFirst());
-        rules.add(new DistinctHosts());
-        rules.add(new DeclaredVms());
-        rules.add(new SuccessorHostKeys());
-        rules.add(new DeclaredJumpHosts());
-        rules.add(new DataPathPortWarning());
+        rules.addAll(HostRules.all());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
         rules.add(new BypassedArchives());
         rules.add(new HooksBeforeUse());
-        rules.add(new FirewallsAroundMembership());
-        rules.add(new SettingsOrder());
         rules.add(new ExpiryOutlivesResources());
+        rules.add(new ProviderHandovers());
         rules.add(new ProviderOrder());
-        rules.add(new JumpHostsAlone());
-        rules.add(new UndeclaredJumpVms());
-        rules.add(new LoginFiles());
-        rules.add(new ProviderResourcesAroundHosts());
-        rules.add(new PreloadsBeforeServices());
-        rules.add(new ImageChecksBeforeRemovals());
-        rules.add(new CutOffNodes());
-        rules.add(new RenamedHosts());
+        rules.add(new LossesLast());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateAddresses;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;

@@ -3,6 +3,7 @@ package io.skep.cli.takeover;
 import io.skep.drivers.generic.inventory.HostBlockLabels;
 import io.skep.plans.core.state.State;
 import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;

@@ -7,12 +7,18 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Adapts an ordering rule to {@link IdleStep}s. The rule sees the wrapped steps, so it orders idle steps as it would
  * order the real ones.
  */
 record IdleRule(OrderRule rule) implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return rule.stage();
+    }
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -31,13 +37,23 @@ record IdleRule(OrderRule rule) implements OrderRule {
         }
 
         @Override
-        public void orderAfter(Node later, Node earlier) {
-            graph.orderAfter(wrap(later), wrap(earlier));
+        public void require(Node later, Node earlier) {
+            graph.require(wrap(later), wrap(earlier));
         }
 
         @Override
-        public void orderAllAfter(Collection<Node> later, Node earlier) {
-            graph.orderAllAfter(later.stream().map(UnwrappingGraph::wrap).toList(), wrap(earlier));
+        public boolean prefer(Node later, Node earlier) {
+            return graph.prefer(wrap(later), wrap(earlier));
+        }
+
+        @Override
+        public Predicate<Node> awaitedBy(Collection<Node> later) {
+            return graph.awaitedBy(later);
+        }
+
+        @Override
+        public void preferAll(Collection<Node> later, Node earlier) {
+            graph.preferAll(later.stream().map(UnwrappingGraph::wrap).toList(), wrap(earlier));
         }
 
         @Override

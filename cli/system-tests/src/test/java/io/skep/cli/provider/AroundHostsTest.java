@@ -109,6 +109,51 @@ class AroundHostsTest {
     }
 
     @Test
+    void a_record_that_moves_down_an_index_is_destroyed_before_it_is_created_again() throws IOException {
+        project.write("""
+                variable "names" { default = "ash,birch,cedar" }
+                locals { names = split(",", var.names) }
+                host "m" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                host "w" {
+                  count = length(local.names)
+                  name  = "w${count.index}-${local.names[count.index]}"
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "worker" }
+                }
+                resource "fake_object" "record" {
+                  count  = length(local.names)
+                  name   = local.names[count.index]
+                  target = host.w[count.index].instance_id
+                }
+                """).apply();
+
+        assertThat(plan("-var=names=ash,cedar")).doesNotContain("Warning");
+
+        assertOrder(
+                "node.w[2]/DrainNode",
+                "fake_object.record[2]/DestroyObject",
+                "node.w[1]/DrainNode",
+                "fake_object.record[1]/ApplyObject");
+    }
+
+    @Test
+    void an_object_is_destroyed_after_its_successor_exists_unless_that_takes_its_name() throws IOException {
+        String object = "resource \"fake_volume\" \"%s\" { name = \"%s\" }\n";
+        project.write(object.formatted("a", "old")).apply();
+        cloud.changes().clear();
+
+        project.write(object.formatted("b", "young")).apply();
+        project.write(object.formatted("a", "young")).apply();
+
+        assertThat(cloud.changes()).containsExactly("create young", "destroy old", "destroy young", "create young");
+    }
+
+    @Test
     void the_hosts_of_a_batch_do_not_wait_for_each_other() throws IOException {
         project.write(FLEET + TARGETS).apply("-var=batch=2");
 

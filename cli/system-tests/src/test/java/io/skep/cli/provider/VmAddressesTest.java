@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.takeover.HostLogin;
 import io.skep.cli.takeover.NodeMatch;
-import io.skep.cli.takeover.ObjectAddress;
 import io.skep.cli.takeover.VmHostBlocks;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
+import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;

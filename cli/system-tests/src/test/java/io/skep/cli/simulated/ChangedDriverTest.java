@@ -76,7 +76,8 @@ class ChangedDriverTest extends ProviderVmsFixture {
 
         assertThat(refusal())
                 .contains("takes the machine of host.all[\"echo\"]", "would remove the node of both from the swarm")
-                .doesNotContain("takes the machine of host.all[\"delta\"]");
+                .contains(swapped ? "Give each its own back" : "If that is a mistake")
+                .doesNotContain("takes the machine of host.all[\"delta\"]", "from count");
     }
 
     @Test

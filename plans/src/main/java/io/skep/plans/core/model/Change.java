@@ -128,4 +128,9 @@ public sealed interface Change {
             return ".";
         }
     }
+
+    /** Returns whether a resource is created or changed, and so exists afterward with something new. */
+    default boolean builds() {
+        return this instanceof Create || this instanceof Update || this instanceof Replace;
+    }
 }

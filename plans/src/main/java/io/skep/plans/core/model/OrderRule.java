@@ -12,11 +12,44 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * Enforces one guarantee about the order of steps, such as keeping the quorum. The planner applies the rules in list
- * order, after it has added the edges that follow from dependencies. A rule may only add edges or reject the plan, and
+ * Enforces one guarantee about the order of steps, such as keeping the quorum. The planner adds the edges that follow from
+ * dependencies, and then applies the rules by their {@link Stage}. A rule may only add edges or reject the plan, and
  * must have no other side effects.
  */
 public interface OrderRule {
+
+    /**
+     * When a rule runs. A preferred edge gives way to those of earlier stages, so the stages rank what the rules ask for. A rule must
+     * not count on its position within its stage.
+     */
+    enum Stage {
+        /** Checks that need no order. They add no edges. */
+        CHECKS,
+        /** What a step needs in order to work at all, such as a free name or a running engine. */
+        NEEDS,
+        /** Which nodes may be out of service together. Only {@code OutageOrder} has this stage. */
+        OUTAGES,
+        /** The swarm's settings, objects and services, around the nodes that join and leave. */
+        SWARM,
+        /** What services mount from their hosts. */
+        MOUNTS,
+        /** Hooks, firewalls and host settings, around each host's engine and node. */
+        HOSTS,
+        /** The providers' resources among themselves, and those by which skep reaches the hosts. */
+        PROVIDERS,
+        /** What remains to be fitted into the outages, or kept out of them. */
+        AROUND_OUTAGES,
+        /** Checking and loading images before the services that use them change. */
+        IMAGES,
+        /** Whatever is lost for good, and no earlier stage has needed gone. */
+        LOSSES,
+        /** Checks of the finished order. They add no edges. */
+        FINISHED,
+        /** The check of the rules' own work. It runs only if no rule has refused the plan. */
+        VERIFICATION
+    }
+
+    Stage stage();
 
     /**
      * What a survey may depend on besides the refresh.

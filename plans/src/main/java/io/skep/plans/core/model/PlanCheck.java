@@ -10,6 +10,11 @@ public interface PlanCheck extends OrderRule {
     List<Diagnostic> check(PlanContext context);
 
     @Override
+    default Stage stage() {
+        return Stage.CHECKS;
+    }
+
+    @Override
     default List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         return check(context);
     }

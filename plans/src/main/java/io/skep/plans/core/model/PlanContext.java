@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
@@ -113,9 +114,16 @@ public interface PlanContext {
         return change(address) instanceof Change.Update update ? update.differences() : List.of();
     }
 
-    /** Returns the machines that providers' resources make up, by each of those resources. */
+    /** Returns the machines that providers' resources make up, by their hosts and by each of those resources. */
     default SortedMap<Address, ProvidedMachine> providedMachines() {
         return Collections.emptySortedMap();
+    }
+
+    /** Returns whether the plan destroys or restarts the provider's VM that a host runs on. */
+    default boolean interruptsProvidedMachine(Address host) {
+        return providedMachines().containsKey(host)
+                && (effects().has(host, Effect.DeletesMachine.class)
+                        || effects().has(host, Effect.RestartsMachine.class));
     }
 
     /** Returns the effects of all steps. Rules can ask for them, but resource types and steps cannot, because they come first. */

@@ -4,8 +4,14 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The steps of a plan and the edges that order them. Each {@link OrderRule} may add edges. */
+/**
+ * The steps of a plan and the edges that order them. Each {@link OrderRule} may add edges. An edge is required or preferred: a required
+ * edge that would form a cycle refuses the plan, and a preferred one gives way to the edges that the graph has already.
+ */
 public interface StepGraph {
 
     /** A step in the graph. Its {@code id} is unique in the plan and the same for the same inputs. */
@@ -18,6 +24,10 @@ public interface StepGraph {
         public boolean isDisruptive() {
             return effects.stream().anyMatch(Effect::isDisruptive);
         }
+
+        public boolean isLoss() {
+            return effects.stream().anyMatch(Effect::isLoss);
+        }
     }
 
     /** Returns all steps, in the order in which they were added. */
@@ -26,21 +36,14 @@ public interface StepGraph {
     /** Returns the steps of one resource, in order. */
     List<Node> steps(Address address);
 
-    /**
-     * Adds an edge so that {@code later} starts only after {@code earlier} has completed. Throws if the edge would
-     * create a cycle, which is a bug.
-     */
-    void orderAfter(Node later, Node earlier);
+    /** Makes {@code later} start only after {@code earlier} has completed. If that is impossible, the planner refuses the plan. */
+    void require(Node later, Node earlier);
 
-    /**
-     * Orders each of the {@code later} steps after {@code earlier}. Skips any step for which that would create a cycle.
-     */
-    default void orderAllAfter(Collection<Node> later, Node earlier) {
-        for (Node node : later) {
-            if (!node.equals(earlier) && !comesAfter(/* later= */ earlier, /* earlier= */ node)) {
-                orderAfter(node, earlier);
-            }
-        }
+    /** Makes {@code later} start only after {@code earlier} has completed, unless that would form a cycle. Returns whether it does. */
+    boolean prefer(Node later, Node earlier);
+
+    default void preferAll(Collection<Node> later, Node earlier) {
+        later.forEach(node -> prefer(node, earlier));
     }
 
     /** Returns steps that {@code later} comes after: at least those that it waits for directly. */
@@ -50,4 +53,13 @@ public interface StepGraph {
 
     /** Returns whether {@code later} is already ordered after {@code earlier}, directly or transitively. */
     boolean comesAfter(Node later, Node earlier);
+
+    /** Returns a test for the steps that any of these come after. It is cheaper than {@link #comesAfter}, but ignores later edges. */
+    default Predicate<Node> awaitedBy(Collection<Node> later) {
+        Set<String> awaited = steps().stream()
+                .filter(earlier -> later.stream().anyMatch(node -> comesAfter(node, earlier)))
+                .map(Node::id)
+                .collect(Collectors.toSet());
+        return node -> awaited.contains(node.id());
+    }
 }

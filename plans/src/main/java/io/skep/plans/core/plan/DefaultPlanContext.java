@@ -200,9 +200,10 @@ final class DefaultPlanContext implements PlanContext {
         SortedMap<Address, ProvidedMachine> byResource = new TreeMap<>();
         for (Address host : addresses(Kinds.PROVIDER).isEmpty() ? List.<Address>of() : addresses(Kinds.HOST)) {
             if (inputs.types().of(host) instanceof Capabilities.Provided type) {
-                type.providedMachine(host, this)
-                        .ifPresent(
-                                machine -> machine.resources().forEach(resource -> byResource.put(resource, machine)));
+                type.providedMachine(host, this).ifPresent(machine -> {
+                    byResource.put(host, machine);
+                    machine.resources().forEach(resource -> byResource.put(resource, machine));
+                });
             }
         }
         return Collections.unmodifiableSortedMap(byResource);

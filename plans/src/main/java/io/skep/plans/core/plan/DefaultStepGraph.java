@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The mutable graph of a plan's steps. Not thread-safe. */
 final class DefaultStepGraph implements StepGraph {
@@ -21,6 +22,7 @@ final class DefaultStepGraph implements StepGraph {
     private final Map<String, Integer> indexById = new HashMap<>();
     private final List<SortedSet<Integer>> predecessors = new ArrayList<>();
     private final Map<Address, List<Node>> byAddress = new HashMap<>();
+    private final List<Conflict> conflicts = new ArrayList<>();
 
     /** Adds a step without predecessors. */
     Node add(Node node) {
@@ -34,7 +36,7 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     /**
-     * Adds an edge like {@link #orderAfter}, but defers cycle detection to {@link #topologicalOrder}, which checks all edges at once.
+     * Adds an edge like {@link #require}, but defers cycle detection to {@link #topologicalOrder}, which checks all edges at once.
      */
     void addEdgeUnchecked(Node later, Node earlier) {
         predecessors.get(indexOf(later)).add(indexOf(earlier));
@@ -51,19 +53,32 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     @Override
-    public void orderAfter(Node later, Node earlier) {
-        boolean createsCycle = comesAfter(/* later= */ earlier, /* earlier= */ later);
-        if (createsCycle || later.equals(earlier)) {
-            throw new IllegalStateException(
-                    "ordering " + later.id() + " after " + earlier.id() + " would create a cycle");
+    public void require(Node later, Node earlier) {
+        if (!prefer(later, earlier)) {
+            conflicts.add(new Conflict(later, earlier));
         }
-        addEdgeUnchecked(later, earlier);
+    }
+
+    /** A required edge that could not be added, because {@code earlier} already waits for {@code later}. */
+    record Conflict(Node later, Node earlier) {}
+
+    List<Conflict> conflicts() {
+        return Collections.unmodifiableList(conflicts);
     }
 
     @Override
-    public void orderAllAfter(Collection<Node> later, Node earlier) {
+    public boolean prefer(Node later, Node earlier) {
+        if (indexOf(later) == indexOf(earlier) || comesAfter(/* later= */ earlier, /* earlier= */ later)) {
+            return false;
+        }
+        addEdgeUnchecked(later, earlier);
+        return true;
+    }
+
+    @Override
+    public void preferAll(Collection<Node> later, Node earlier) {
         // Adding successors does not change a step's predecessors, so they are computed only once.
-        BitSet ancestors = ancestorsOf(indexOf(earlier), /* goal= */ -1);
+        BitSet ancestors = ancestorsOf(List.of(earlier), /* goal= */ -1);
         for (Node node : later) {
             int index = indexOf(node);
             if (index != indexOf(earlier) && !ancestors.get(index)) {
@@ -80,15 +95,22 @@ final class DefaultStepGraph implements StepGraph {
     @Override
     public boolean comesAfter(Node later, Node earlier) {
         int goal = indexOf(earlier);
-        return ancestorsOf(indexOf(later), goal).get(goal);
+        return ancestorsOf(List.of(later), goal).get(goal);
+    }
+
+    @Override
+    public Predicate<Node> awaitedBy(Collection<Node> later) {
+        BitSet ancestors = ancestorsOf(later, /* goal= */ -1);
+        return node -> ancestors.get(indexOf(node));
     }
 
     /**
-     * Returns the transitive predecessors of a step. Stops early, with a partial result, once it finds {@code goal}.
+     * Returns the transitive predecessors of some steps. Stops early, with a partial result, once it finds {@code goal}.
      */
-    private BitSet ancestorsOf(int index, int goal) {
+    private BitSet ancestorsOf(Collection<Node> steps, int goal) {
         BitSet visited = new BitSet();
-        Deque<Integer> queue = new ArrayDeque<>(predecessors.get(index));
+        Deque<Integer> queue = new ArrayDeque<>();
+        steps.forEach(step -> queue.addAll(predecessors.get(indexOf(step))));
         while (!queue.isEmpty()) {
             int next = queue.remove();
             if (!visited.get(next)) {

@@ -29,6 +29,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,8 @@ public final class Planner {
     /** Creates a planner for the state to which {@code digests} belongs. */
     public Planner(ResourceTypes types, List<OrderRule> rules, ValueResolver resolver, SecretDigest digests) {
         this.types = types;
-        this.rules = List.copyOf(rules);
+        this.rules =
+                rules.stream().sorted(Comparator.comparing(OrderRule::stage)).toList();
         this.resolver = resolver;
         this.digests = digests;
     }
@@ -378,11 +380,17 @@ public final class Planner {
         DefaultStepGraph graph = builder.build();
         context.declareEffects(graph);
         if (graph.topologicalOrder().size() == graph.steps().size()) {
-            rules.forEach(rule -> rule.apply(graph, context).forEach(diagnostics::add));
+            for (OrderRule rule : rules) {
+                if (rule.stage() != OrderRule.Stage.VERIFICATION || !diagnostics.hasErrors()) {
+                    rule.apply(graph, context).forEach(diagnostics::add);
+                }
+            }
         }
         List<StepGraph.Node> ordered = graph.topologicalOrder();
         if (ordered.size() < graph.steps().size()) {
             diagnostics.add(stepCycleError(graph, ordered));
+        } else if (!graph.conflicts().isEmpty() && !diagnostics.hasErrors()) {
+            diagnostics.add(conflictError(graph.conflicts().getFirst()));
         }
         return builder.toPlannedSteps(ordered);
     }
@@ -398,6 +406,14 @@ public final class Planner {
                 .collect(Collectors.joining(", "));
         return Diagnostic.error("Dependency cycle", path + " (" + locations + ").")
                 .withHint("Remove one of these references or depends_on entries.");
+    }
+
+    private static Diagnostic conflictError(DefaultStepGraph.Conflict conflict) {
+        return Diagnostic.error(
+                        "Steps cannot be ordered",
+                        "\"" + conflict.later().step().title() + "\" must come after \""
+                                + conflict.earlier().step().title() + "\", which itself has to wait for it.")
+                .withHint("Split the change into two applies: first remove, then add.");
     }
 
     private static Diagnostic stepCycleError(DefaultStepGraph graph, List<StepGraph.Node> ordered) {

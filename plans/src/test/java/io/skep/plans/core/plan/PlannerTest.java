@@ -1,7 +1,6 @@
 package io.skep.plans.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.apply.FakeTopologyBuilder;
@@ -212,12 +211,14 @@ class PlannerTest {
     }
 
     @Test
-    void an_edge_that_creates_a_cycle_throws() {
+    void a_required_edge_that_would_form_a_cycle_refuses_the_plan() {
         rules = List.of(new NetFirst());
 
-        assertThatThrownBy(() -> plan(hostAndNet()))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("host.h/1-make");
+        assertThat(tryPlan(hostAndNet()).plan()).isEmpty();
+        assertThat(tryPlan(hostAndNet()).diagnostics().list())
+                .filteredOn(Diagnostic::isError)
+                .singleElement()
+                .satisfies(error -> assertThat(error.detail()).contains("host.h", "must come after", "net.n"));
     }
 
     @Test
@@ -239,12 +240,14 @@ class PlannerTest {
 
     private static final class NetFirst implements OrderRule {
         @Override
+        public Stage stage() {
+            return Stage.NEEDS;
+        }
+
+        @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             assertThat(context.desiredAddresses("net")).containsExactly(NET);
-            graph.orderAfter(graph.steps(HOST).getFirst(), graph.steps(NET).getLast());
-            assertThat(graph.comesAfter(
-                            graph.steps(HOST).getLast(), graph.steps(NET).getFirst()))
-                    .isTrue();
+            graph.require(graph.steps(HOST).getFirst(), graph.steps(NET).getLast());
             return List.of(Diagnostic.warning("Nets go first", "Always.", new SourceFile("main.hcl", "").range(0, 0)));
         }
     }

@@ -21,10 +21,13 @@ import java.util.stream.Stream;
  * Loads new archives on the swarm's nodes before a service whose image they may contain is created or updated. A service depends only
  * on the managers' engines, so it could otherwise start an old build, or ask a registry about an image whose archive is still being built. A
  * node that joins needs no rule, because services wait for it anyway.
- *
- * <p>Runs after the other rules, and gives way to their order.
  */
 public final class PreloadsBeforeServices implements OrderRule {
+    @Override
+    public Stage stage() {
+        return Stage.IMAGES;
+    }
+
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Address> waiting = context.desiredAddresses(Kinds.SERVICE).stream()
@@ -40,7 +43,7 @@ public final class PreloadsBeforeServices implements OrderRule {
             if (node.step() instanceof PreloadImages(Address engine, var _)
                     && context.change(engine) instanceof Change.Update
                     && context.spec(engine.node()).isPresent()) {
-                graph.orderAllAfter(rollouts, node);
+                graph.preferAll(rollouts, node);
             }
         }
         return List.of();

@@ -1,0 +1,5 @@
+/** Checks preloaded images against the services that use them, which takes both the engines and the swarm. */
+@NullMarked
+package io.skep.cli.preload;
+
+import org.jspecify.annotations.NullMarked;

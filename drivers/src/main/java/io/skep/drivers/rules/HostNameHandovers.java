@@ -1,0 +1,47 @@
+package io.skep.drivers.rules;
+
+import io.skep.drivers.host.BackingVm;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.order.Handover;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Destroys a machine before another is created under its name, as when a counted list of names loses an element. A driver finds its
+ * machines by name, so the two cannot exist together.
+ */
+public final class HostNameHandovers implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        for (Handover handover :
+                Handover.of(graph, context, context.addresses(Kinds.HOST), HostNameHandovers::claims)) {
+            // A server that skep only lets go of keeps its name, and RenamedHosts checks who takes it.
+            if (handover.release().has(Effect.DeletesMachine.class)) {
+                graph.require(handover.taking(), handover.release());
+            }
+        }
+        return List.of();
+    }
+
+    private static Set<String> claims(Address host, Entries values) {
+        Optional<String> name = HostOutputs.of(values).name();
+        return name.isEmpty() || BackingVm.of(values).isPresent()
+                ? Set.of()
+                : Set.of(HostOutputs.of(values).driver().orElse("") + " " + name.get());
+    }
+}

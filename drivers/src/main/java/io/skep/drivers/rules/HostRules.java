@@ -1,0 +1,24 @@
+package io.skep.drivers.rules;
+
+import io.skep.plans.core.model.OrderRule;
+import java.util.List;
+
+/** Lists the ordering rules and checks that the drivers module contributes. */
+public final class HostRules {
+
+    private HostRules() {}
+
+    /** Returns the rules. The planner runs them by their stages. */
+    public static List<OrderRule> all() {
+        return List.of(
+                new DistinctHosts(),
+                new DeclaredVms(),
+                new SuccessorHostKeys(),
+                new DeclaredJumpHosts(),
+                new DataPathPortWarning(),
+                new HostNameHandovers(),
+                new UndeclaredJumpVms(),
+                new LoginFiles(),
+                new RenamedHosts());
+    }
+}

@@ -1,0 +1,132 @@
+package io.skep.plans.order;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Something that one resource gives up and another takes in the same plan, such as a name or a port. The second cannot be created while
+ * the first exists, or would be destroyed along with it.
+ *
+ * @param release the step after which the first resource is gone
+ * @param taking the step that creates or changes the second
+ */
+public record Handover(Node release, Node taking) {
+
+    /** Finds the handovers among some resources, given the claims that a resource has with certain attributes. */
+    public static List<Handover> of(
+            StepGraph graph,
+            PlanContext context,
+            Collection<Address> resources,
+            BiFunction<Address, Entries, Set<String>> claims) {
+        return of(
+                graph,
+                context,
+                resources,
+                change -> without(claimsBefore(change, claims), claimsAfter(change, claims)),
+                change -> without(claimsAfter(change, claims), claimsBefore(change, claims)));
+    }
+
+    /** Finds the handovers among some resources, given the claims that a change gives up and those that it takes. */
+    public static List<Handover> of(
+            StepGraph graph,
+            PlanContext context,
+            Collection<Address> resources,
+            Function<Change, Set<String>> givenUp,
+            Function<Change, Set<String>> taken) {
+        List<Change> changes = resources.stream().map(context::change).toList();
+        Map<String, List<Node>> releases = new HashMap<>();
+        for (Change change : changes) {
+            releaseOf(graph, change)
+                    .ifPresent(release -> givenUp.apply(change)
+                            .forEach(claim -> releases.computeIfAbsent(claim, _ -> new ArrayList<>())
+                                    .add(release)));
+        }
+        List<Handover> handovers = new ArrayList<>();
+        for (Change change : releases.isEmpty() ? List.<Change>of() : changes) {
+            if (change.builds()) {
+                new TreeSet<>(taken.apply(change))
+                        .stream()
+                                .flatMap(claim -> releases.getOrDefault(claim, List.of()).stream())
+                                .filter(release -> !release.step().address().equals(change.address()))
+                                .forEach(release -> handovers.add(new Handover(release, takingOf(graph, change))));
+            }
+        }
+        return handovers;
+    }
+
+    /** Returns a resource's attributes before a change, unless it creates the resource or leaves it alone. */
+    public static Optional<Entries> before(Change change) {
+        return switch (change) {
+            case Change.Update update -> Optional.of(update.before());
+            case Change.Replace replace -> Optional.of(replace.before());
+            case Change.Delete delete -> Optional.of(delete.before());
+            case Change.Create _, Change.NoOp _, Change.Forget _ -> Optional.empty();
+        };
+    }
+
+    /** Returns a resource's attributes after a change that {@link Change#builds} it. */
+    public static Optional<Entries> after(Change change) {
+        return switch (change) {
+            case Change.Create create -> Optional.of(create.after());
+            case Change.Update update -> Optional.of(update.after());
+            case Change.Replace replace -> Optional.of(replace.after());
+            case Change.Delete _, Change.NoOp _, Change.Forget _ -> Optional.empty();
+        };
+    }
+
+    private static Set<String> claimsBefore(Change change, BiFunction<Address, Entries, Set<String>> claims) {
+        return before(change)
+                .map(values -> claims.apply(change.address(), values))
+                .orElse(Set.of());
+    }
+
+    private static Set<String> claimsAfter(Change change, BiFunction<Address, Entries, Set<String>> claims) {
+        return after(change)
+                .map(values -> claims.apply(change.address(), values))
+                .orElse(Set.of());
+    }
+
+    private static Set<String> without(Set<String> claims, Set<String> others) {
+        return claims.stream().filter(claim -> !others.contains(claim)).collect(Collectors.toSet());
+    }
+
+    private static Optional<Node> releaseOf(StepGraph graph, Change change) {
+        List<Node> steps = graph.steps(change.address());
+        if (change instanceof Change.Delete && !steps.isEmpty()) {
+            return Optional.of(steps.getLast());
+        }
+        return change instanceof Change.Replace
+                ? steps.stream().filter(Handover::destroys).findFirst()
+                : Optional.empty();
+    }
+
+    /** A replacement takes its claims with the first step after it has destroyed the old object. */
+    private static Node takingOf(StepGraph graph, Change change) {
+        List<Node> steps = graph.steps(change.address());
+        return steps.get(releaseOf(graph, change)
+                .map(release -> steps.indexOf(release) + 1)
+                .orElse(0));
+    }
+
+    private static boolean destroys(Node node) {
+        return node.isLoss()
+                || node.effects().contains(new Effect.StopsTasks(node.step().address(), TaskStop.REPLACE));
+    }
+}

@@ -1,0 +1,141 @@
+package io.skep.swarm.node.drain;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.node.model.ReplicaStatus;
+import io.skep.swarm.service.placement.Placement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Waits until a node that has joined runs its tasks, so that a rolling replacement drains the next node only then.
+ *
+ * @param services the names of the services that worked when the plan was made
+ * @param changing those of them that the plan changes later. If their present version fails on the new node, the next one may not.
+ */
+public record AwaitTasks(Address address, List<String> services, List<String> changing) implements ClusterStep {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** How long the scheduler gets to give the node a task that has none. After that, the task is taken not to fit there. */
+    private static final Duration SCHEDULING_TIME = Duration.ofSeconds(10);
+
+    /** Returns the step for a node that joins, if the plan replaces any node and there are services to wait for. */
+    public static Optional<Step> planFor(Address node, PlanContext context) {
+        // Trouble on a node that an earlier apply has joined is the very thing that stopped that apply.
+        Set<String> ownId = context.change(node) instanceof Change.Create
+                        && context.observed(node) instanceof Observed.Present present
+                ? NodeOutputs.of(present.outputs()).nodeId().stream().collect(Collectors.toSet())
+                : Set.of();
+        List<String> services = context.survey(TroubledTasks.class)
+                .map(tasks -> tasks.servicesRunningExceptOn(ownId))
+                .orElse(List.of());
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> changing = context.addresses(Kinds.SERVICE).stream()
+                .filter(service -> !(context.change(service) instanceof Change.NoOp))
+                .map(ObjectNames::dockerName)
+                .filter(services::contains)
+                .toList();
+        return Optional.of(new AwaitTasks(node, services, changing));
+    }
+
+    @Override
+    public String title() {
+        return "Wait until " + address.label() + " runs its tasks";
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.ReturnsNode(address));
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        Instant scheduledBy = context.now().plus(SCHEDULING_TIME);
+        try {
+            context.poll(
+                    TIMEOUT,
+                    address.label() + " has joined, but did not run its tasks",
+                    () -> Managers.executeOnce(
+                            context,
+                            manager -> findProblem(manager, id, context.now().isBefore(scheduledBy))),
+                    Optional::isEmpty,
+                    Optional::orElseThrow);
+        } catch (RemoteException e) {
+            // Another attempt would only wait as long again.
+            throw e.retryable()
+                    ? new RemoteException(ErrorText.of(e) + ". No further node is replaced", false, e)
+                            .advising(NextStep.manual("Fix " + address.label() + " or that service."))
+                    : e;
+        }
+        return Entries.NONE;
+    }
+
+    private Optional<String> findProblem(EngineReader manager, String id, boolean mayGetMore)
+            throws RemoteException, InterruptedException {
+        NodeView node = manager.node(id);
+        Map<String, List<SwarmTask>> tasks =
+                SwarmTask.list(manager).stream().collect(Collectors.groupingBy(SwarmTask::serviceId));
+        return SwarmService.list(manager).stream()
+                .filter(service -> services.contains(service.name())
+                        && Placement.of(service).isEligible(node))
+                .flatMap(service ->
+                        problemOf(service, tasks.getOrDefault(service.id(), List.of()), id, mayGetMore).stream())
+                .findFirst();
+    }
+
+    private Optional<String> problemOf(SwarmService service, List<SwarmTask> tasks, String id, boolean mayGetMore) {
+        List<SwarmTask> own =
+                tasks.stream().filter(task -> task.nodeId().equals(id)).toList();
+        Optional<SwarmTask> failed =
+                own.stream().filter(task -> !task.error().isEmpty()).findFirst();
+        if (failed.isPresent() && changing.contains(service.name())) {
+            return Optional.empty();
+        }
+        Optional<SwarmTask> due = own.stream().filter(AwaitTasks::isDue).findFirst();
+        if (due.isPresent()) {
+            return Optional.of("a task of service " + service.name() + " is "
+                    + ReplicaStatus.describeTask(failed.orElse(due.get())));
+        }
+        boolean expectsTask = service.mode().isGlobal()
+                || tasks.stream().anyMatch(task -> isDue(task) && task.nodeId().isEmpty());
+        return Optional.of("service " + service.name() + " has no task there yet")
+                .filter(_ -> own.isEmpty() && expectsTask && mayGetMore);
+    }
+
+    /** Returns whether the swarm wants a task to run, now or after its restart delay, and it does not. */
+    static boolean isDue(SwarmTask task) {
+        return (task.shouldRun() || task.desiredState().equals("ready")) && !task.isRunning();
+    }
+}

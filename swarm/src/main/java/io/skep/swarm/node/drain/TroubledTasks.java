@@ -1,0 +1,65 @@
+package io.skep.swarm.node.drain;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Managers;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Where each service had a task that should run but did not, when the plan was made. A replacement does not wait for such a service.
+ *
+ * @param nodesByService the IDs of those tasks' nodes, for every service that is no job; an empty string for a task without a node
+ */
+public record TroubledTasks(SortedMap<String, Set<String>> nodesByService) {
+
+    /** Reads the tasks if the plan replaces a node. If no manager answers, there is nothing that the plan could wait for. */
+    public static Optional<Record> readIfNodeIsReplaced(ReadContext context, List<Change> changes)
+            throws InterruptedException {
+        if (changes.stream()
+                        .noneMatch(change -> change instanceof Change.Replace
+                                && change.address().is(Kinds.NODE))
+                || !(Managers.find(context) instanceof Managers.SearchResult.Reached manager)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(read(manager.engine()));
+        } catch (RemoteException e) {
+            context.progress(
+                    "Warning: the swarm's tasks could not be read, so a replaced node counts as back once it has joined: "
+                            + ErrorText.of(e));
+            return Optional.empty();
+        }
+    }
+
+    private static TroubledTasks read(EngineReader manager) throws RemoteException, InterruptedException {
+        Map<String, Set<String>> byServiceId = SwarmTask.list(manager).stream()
+                .filter(AwaitTasks::isDue)
+                .collect(Collectors.groupingBy(
+                        SwarmTask::serviceId, Collectors.mapping(SwarmTask::nodeId, Collectors.toSet())));
+        SortedMap<String, Set<String>> byName = new TreeMap<>();
+        SwarmService.list(manager).stream()
+                .filter(service -> !service.mode().isJob())
+                .forEach(service -> byName.put(service.name(), byServiceId.getOrDefault(service.id(), Set.of())));
+        return new TroubledTasks(byName);
+    }
+
+    /** Returns the services that ran all their tasks, except on these nodes. */
+    List<String> servicesRunningExceptOn(Set<String> nodeIds) {
+        return nodesByService.entrySet().stream()
+                .filter(entry -> nodeIds.containsAll(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.skep.swarm.outage;
+
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.ObservedNode;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The managers of the swarm at some point in a plan.
+ *
+ * @param managers all managers
+ * @param reachable the managers that are reachable
+ */
+record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
+
+    /** Returns the observed managers, both those in the topology and those that the plan removes. */
+    static PlannedQuorum observed(PlanContext context) {
+        TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses(Kinds.NODE));
+        managers.addAll(context.effects().subjects(Effect.DemotesManager.class));
+        managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
+                && NodeSpec.of(observed.values()).isManager()));
+        TreeSet<Address> reachable = new TreeSet<>(managers);
+        reachable.removeIf(node -> !isReachable(context, node));
+        return new PlannedQuorum(managers, reachable);
+    }
+
+    /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
+    static boolean isReachable(PlanContext context, Address node) {
+        return context.observed(node.host()) instanceof Observed.Present
+                && context.observed(node) instanceof Observed.Present observed
+                && ObservedNode.of(observed.values()).isWorking();
+    }
+
+    /** Returns the managers after one of them has had its turn. */
+    PlannedQuorum after(Turn turn) {
+        Set<Address> nextManagers = new TreeSet<>(managers);
+        Set<Address> nextReachable = new TreeSet<>(reachable);
+        switch (turn.kind()) {
+            case ADDITION, REPLACEMENT -> {
+                nextManagers.add(turn.node());
+                nextReachable.add(turn.node());
+            }
+            case REMOVAL -> nextManagers.remove(turn.node());
+            case RECOVERY -> nextReachable.add(turn.node());
+            case RESTART -> {}
+        }
+        nextReachable.retainAll(nextManagers);
+        return new PlannedQuorum(nextManagers, nextReachable);
+    }
+
+    /** Returns the number of reachable managers other than the given one. */
+    long countReachableExcept(Address node) {
+        return reachable.stream().filter(manager -> !manager.equals(node)).count();
+    }
+
+    /** Returns whether a node is a manager without which the others have no quorum. */
+    boolean needs(Address node) {
+        return managers.contains(node) && countReachableExcept(node) <= managers.size() / 2;
+    }
+}

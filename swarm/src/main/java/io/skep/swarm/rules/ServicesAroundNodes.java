@@ -1,0 +1,190 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.DeposedStep;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.build.ImageType;
+import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.data.RemoveLocalVolume;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.network.CreateNetwork;
+import io.skep.swarm.network.LeaveDeposedNetwork;
+import io.skep.swarm.network.RemoveDeposedNetwork;
+import io.skep.swarm.network.RemoveNetwork;
+import io.skep.swarm.network.RestoreIngress;
+import io.skep.swarm.node.NodeType;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.rules.Ordering.StepRange;
+import io.skep.swarm.secret.CreateContent;
+import io.skep.swarm.secret.RemoveContent;
+import io.skep.swarm.secret.RemoveDeposedContent;
+import io.skep.swarm.service.CreateService;
+import io.skep.swarm.service.RemoveService;
+import io.skep.swarm.service.UpdateService;
+import io.skep.swarm.service.spec.ImagePolicy;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.RemoveVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Orders services around the nodes that join and leave. What the plan removes from the swarm goes before the nodes that leave, so that no task is rescheduled
+ * needlessly. If the whole swarm is destroyed, workers leave before managers.
+ */
+public final class ServicesAroundNodes implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.SWARM;
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        drainBeforeLocalRollouts(graph, context);
+        joinBeforeRollouts(graph);
+        if (TeardownOrder.isAbandoned(graph, context)) {
+            return List.of();
+        }
+        Set<Address> leaving = Ordering.leavingNodes(graph);
+        List<StepRange> departures = Ordering.removals(graph, leaving::contains);
+        removeBeforeDepartures(graph, context, departures);
+        orderDissolution(graph, context, departures);
+        if (!NodeType.hasDesiredManager(context)) {
+            Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
+            List<Node> demotions = Ordering.removals(graph, managers::contains).stream()
+                    .map(StepRange::first)
+                    .toList();
+            departures.stream()
+                    .filter(departure -> !managers.contains(departure.address()))
+                    .forEach(worker -> graph.preferAll(demotions, worker.last()));
+        }
+        return List.of();
+    }
+
+    /** A node that leaves gets no built or preloaded image and cannot pull it, so it would reject the tasks and fail the rollout. */
+    private static void drainBeforeLocalRollouts(StepGraph graph, PlanContext context) {
+        List<Node> rollouts = graph.steps().stream()
+                .filter(node -> rollsOutLocalImage(node.step(), context))
+                .toList();
+        Ordering.stepsOf(graph, DrainNode.class).forEach(drain -> graph.preferAll(rollouts, drain));
+    }
+
+    /**
+     * Services and networks wait until all nodes have joined and have their labels. Secrets and configs wait too: until a node is in the
+     * state, a later run may dissolve the swarm as abandoned.
+     */
+    private static void joinBeforeRollouts(StepGraph graph) {
+        List<Node> rollouts = graph.steps().stream()
+                .filter(node -> node.step() instanceof CreateService
+                        || node.step() instanceof UpdateService
+                        || node.step() instanceof CreateNetwork
+                        || node.step() instanceof CreateContent)
+                .toList();
+        if (!rollouts.isEmpty()) {
+            Ordering.additions(graph, _ -> true).forEach(addition -> graph.preferAll(rollouts, addition.last()));
+        }
+    }
+
+    /**
+     * A departure that something new waits for, such as a replacement, does not wait for a removal that can go last. But a provider's resource, such as a role in a database, is still destroyed while the service that has it runs.
+     */
+    private static void removeBeforeDepartures(StepGraph graph, PlanContext context, List<StepRange> departures) {
+        Predicate<Node> isAwaited = graph.awaitedBy(graph.steps().stream()
+                .filter(node -> context.change(node.step().address()).builds())
+                .toList());
+        Map<Boolean, List<Node>> startsByAwaited =
+                departures.stream().map(StepRange::first).collect(Collectors.partitioningBy(isAwaited));
+        for (Node removal : graph.steps()) {
+            if (removesFromSwarm(removal.step())) {
+                graph.preferAll(startsByAwaited.getOrDefault(false, List.of()), removal);
+                Stream<Node> early = isAwaited.test(removal)
+                        ? Stream.of(removal)
+                        : graph.predecessors(removal).stream()
+                                .filter(earlier -> earlier.isLoss()
+                                        && Kinds.isProviderResource(
+                                                earlier.step().address().kind()));
+                early.forEach(earlier -> graph.preferAll(startsByAwaited.getOrDefault(true, List.of()), earlier));
+            }
+        }
+    }
+
+    static boolean removesFromSwarm(Step step) {
+        Step unwrapped = step instanceof DeposedStep deposed ? deposed.step() : step;
+        return unwrapped instanceof RemoveService
+                || unwrapped instanceof RemoveNetwork
+                || unwrapped instanceof LeaveDeposedNetwork
+                || unwrapped instanceof RemoveDeposedNetwork
+                || unwrapped instanceof RestoreIngress
+                || unwrapped instanceof RemoveVolume
+                || unwrapped instanceof RemoveLocalVolume
+                || unwrapped instanceof RemoveContent
+                || unwrapped instanceof RemoveDeposedContent;
+    }
+
+    /** Dissolves the swarm after everything in it is removed, but before the hosts and their engines are destroyed. */
+    private static void orderDissolution(StepGraph graph, PlanContext context, List<StepRange> nodes) {
+        for (Node dissolve : graph.steps(Cluster.ADDRESS)) {
+            if (!(dissolve.step() instanceof DissolveSwarm)) {
+                continue;
+            }
+            nodes.forEach(removal -> graph.prefer(dissolve, removal.last()));
+            List<Node> hostDeletions = new ArrayList<>();
+            for (Node other : graph.steps()) {
+                Step step = other.step();
+                boolean isHostOrEngine =
+                        step.address().is(Kinds.HOST) || step.address().is(Kinds.ENGINE);
+                if (removesFromSwarm(step)) {
+                    graph.prefer(dissolve, other);
+                } else if (isHostOrEngine && context.change(step.address()) instanceof Change.Delete) {
+                    hostDeletions.add(other);
+                }
+            }
+            graph.preferAll(hostDeletions, dissolve);
+        }
+    }
+
+    private static boolean rollsOutLocalImage(Step step, PlanContext context) {
+        return switch (step) {
+            case CreateService create -> hasLocalImage(create.spec()) || mayBePreloaded(create.spec(), context);
+            case UpdateService update ->
+                hasLocalImage(context.spec(update.address()).orElse(update.spec()))
+                        || (context.change(update.address()) instanceof Change.Update change
+                                && change.differences().stream()
+                                        .map(Difference::path)
+                                        .anyMatch("image"::equals)
+                                && mayBePreloaded(change.after(), context));
+            default -> false;
+        };
+    }
+
+    /** A plan pins every new image that no archive can contain. */
+    private static boolean mayBePreloaded(Entries service, PlanContext context) {
+        return !ServiceSpec.of(service).image().known().orElse("").contains("@")
+                && context.desiredAddresses(Kinds.ENGINE).stream()
+                        .flatMap(engine -> context.spec(engine).stream())
+                        .anyMatch(engine -> Stream.of("preload", "bundle")
+                                .map(engine::get)
+                                .anyMatch(source -> !(source instanceof Value.Nothing)));
+    }
+
+    private static boolean hasLocalImage(Entries service) {
+        return ImageType.isUsedBy(service)
+                || ServiceSpec.of(service).resolveImage().mayBe(ImagePolicy.NEVER);
+    }
+}

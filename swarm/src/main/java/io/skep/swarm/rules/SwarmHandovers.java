@@ -1,0 +1,73 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.order.Handover;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.network.PlannedSubnets;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.TaskClaim;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Removes a service or a network before its successor arrives, if the two cannot exist together. Without such a reason, a service is
+ * removed only after the plan's other services work.
+ */
+public final class SwarmHandovers implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        Handover.of(graph, context, context.addresses(Kinds.SERVICE), SwarmHandovers::claims)
+                .forEach(handover -> graph.prefer(handover.taking(), handover.release()));
+        for (Address network : context.addresses(Kinds.NETWORK)) {
+            if (context.change(network) instanceof Change.Delete removal) {
+                releaseSubnets(graph, context, removal);
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns what a service's tasks may keep from those of another: ports, data that they write to, and room on the nodes. */
+    private static Set<String> claims(Address service, Entries values) {
+        ServiceSpec spec = ServiceSpec.of(values);
+        TaskClaim claim = Placement.of(spec).claim();
+        Set<String> claims = new HashSet<>(Set.of("name " + ObjectNames.dockerName(service)));
+        claim.hostPorts().forEach(port -> claims.add("port " + port));
+        if (claim.reserves()) {
+            claims.add("reservations");
+        }
+        spec.mounts().stream()
+                .filter(mount -> mount.readOnly().mayBe(false))
+                .flatMap(mount -> mount.source().known().stream())
+                .forEach(source -> claims.add("mount " + source));
+        return claims;
+    }
+
+    private static void releaseSubnets(StepGraph graph, PlanContext context, Change.Delete removal) {
+        List<Cidr> released = PlannedSubnets.in(removal.before());
+        for (Address network : context.desiredAddresses(Kinds.NETWORK)) {
+            boolean overlaps = PlannedSubnets.of(context, network).stream()
+                    .flatMap(planned -> planned.subnets().stream())
+                    .anyMatch(subnet -> released.stream().anyMatch(subnet::overlaps));
+            if (overlaps) {
+                graph.preferAll(
+                        graph.steps(network), graph.steps(removal.address()).getLast());
+            }
+        }
+    }
+}

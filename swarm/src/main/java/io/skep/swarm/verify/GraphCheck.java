@@ -1,0 +1,103 @@
+package io.skep.swarm.verify;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.cluster.SwarmSpec;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.ObservedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Refuses a plan whose finished graph allows any order of steps that breaks guarantee 4, 13 or 22. It shares no
+ * code with the rules that add the edges, so it also catches their mistakes.
+ */
+public final class GraphCheck implements OrderRule {
+
+    private static final int MAX_LISTED = 5;
+    private static final String SPLIT = "Split the edit into two applies, or use -target to apply a part of it first.";
+
+    @Override
+    public Stage stage() {
+        return Stage.VERIFICATION;
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> errors = new ArrayList<>();
+        List<Span> outages = Span.outages(graph);
+        new QuorumCheck(graph, context)
+                .findViolation(outages)
+                .ifPresent(
+                        violation -> errors.add(
+                                Diagnostic.error("The swarm would lose its quorum", violation)
+                                        .withHint(
+                                                "Bring all managers back online, or add a manager first. If all respond, change them in separate applies.")));
+        exceededBatch(outages, context)
+                .ifPresent(violation ->
+                        errors.add(Diagnostic.error("Several nodes would be out of service at once", violation)
+                                .withHint(SPLIT)));
+        earlyLoss(graph, context)
+                .ifPresent(violation -> errors.add(Diagnostic.error("Something would be lost too early", violation)
+                        .withHint(SPLIT)));
+        return errors;
+    }
+
+    /** Guarantee 13: no more nodes that were in service, and are meant to be again, are down at once than the batch allows. */
+    private static Optional<String> exceededBatch(List<Span> outages, PlanContext context) {
+        List<Span> counted = outages.stream()
+                .filter(outage -> servesBeforeAndAfter(outage.node(), context))
+                .toList();
+        if (counted.size() < 2) {
+            return Optional.empty();
+        }
+        long batch = SwarmSpec.desired(context).upgrade().batch();
+        int concurrent = Concurrency.of(counted);
+        List<String> names =
+                counted.stream().map(outage -> outage.node().label()).distinct().toList();
+        return Optional.of(concurrent + " of the nodes " + Wording.list(names, MAX_LISTED)
+                        + " could be down together, but upgrade.batch is " + batch + ".")
+                .filter(_ -> Math.min(concurrent, names.size()) > batch);
+    }
+
+    private static boolean servesBeforeAndAfter(Address node, PlanContext context) {
+        return context.observed(node) instanceof Observed.Present present
+                && ObservedNode.of(present.values()).joined()
+                && !NodeSpec.of(present.values()).isDrained()
+                && !(context.change(node.host()) instanceof Change.Create)
+                && context.desiredAddresses(Kinds.NODE).contains(node);
+    }
+
+    /** Guarantee 22: a loss waits for every step that creates or changes something, unless such a step waits for it. */
+    private static Optional<String> earlyLoss(StepGraph graph, PlanContext context) {
+        Predicate<Node> builds = node -> context.change(node.step().address()).builds();
+        List<Node> building = graph.steps().stream().filter(builds).toList();
+        Predicate<Node> isNeededGone = graph.awaitedBy(building);
+        for (Node loss : building.isEmpty() ? List.<Node>of() : graph.steps()) {
+            if (loss.isLoss() && !builds.test(loss) && !isNeededGone.test(loss)) {
+                Optional<Node> unfinished = building.stream()
+                        .filter(graph.awaitedBy(List.of(loss)).negate())
+                        .findFirst();
+                if (unfinished.isPresent()) {
+                    return Optional.of(
+                            quote(loss) + " could run before " + quote(unfinished.get()) + " has succeeded.");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String quote(Node node) {
+        return "\"" + node.step().title() + "\"";
+    }
+}
