@@ -168,6 +168,14 @@ class InvariantViolationsTest {
         assertThat(violationAfterDeletingDeltaIn(first)).contains("machine delta#", "after the failure of [earlier]");
     }
 
+    @Test
+    void detects_a_machine_that_is_deleted_before_a_create_that_does_not_wait_for_it() {
+        PlannedStep last = successfulRun.plan().orElseThrow().steps().getLast();
+        harness.losses().startProcess();
+
+        assertThat(violationAfterDeletingDeltaIn(last)).contains("machine delta#", "none of which waits for it");
+    }
+
     private String violationAfterDeletingDeltaIn(PlannedStep step) {
         harness.losses().onEvent(new Event.StepStarted(step.id(), step.step()), harness);
         harness.world().vanish("delta");
