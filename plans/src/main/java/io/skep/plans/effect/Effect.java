@@ -21,12 +21,12 @@ public sealed interface Effect {
             Map.entry("announces-drain", AnnouncesDrain.class),
             Map.entry("drains-node", DrainsNode.class),
             Map.entry("interrupts-node", InterruptsNode.class),
-            Map.entry("demotes-manager", DemotesManager.class),
+            Map.entry("demotes-manager", DemotesNode.class),
             Map.entry("ends-membership", EndsMembership.class),
             Map.entry("joins-swarm", JoinsSwarm.class),
             Map.entry("promotes-node", PromotesNode.class),
             Map.entry("updates-node", UpdatesNode.class),
-            Map.entry("unlocks-manager", UnlocksManager.class),
+            Map.entry("unlocks-manager", UnlocksNode.class),
             Map.entry("returns-node", ReturnsNode.class),
             Map.entry("stops-tasks", StopsTasks.class),
             Map.entry("interrupts-users", InterruptsUsers.class),
@@ -52,12 +52,12 @@ public sealed interface Effect {
     default boolean isDisruptive() {
         return switch (this) {
             case RestartsEngine _, StopsEngine _, RestartsMachine _, StopsMachine _, DeletesMachine _ -> true;
-            case ReconfiguresHost _, AnnouncesDrain _, DrainsNode _, InterruptsNode _, DemotesManager _ -> true;
+            case ReconfiguresHost _, AnnouncesDrain _, DrainsNode _, InterruptsNode _, DemotesNode _ -> true;
             case InterruptsUsers _, HidesData _, ErasesData _ -> true;
             case StopsTasks stop -> stop.cause() == TaskStop.REMOVE || stop.cause() == TaskStop.REPLACE;
             case StartsEngine _, StartsMachine _, EndsMembership _, JoinsSwarm _, PromotesNode _, UpdatesNode _ ->
                 false;
-            case UnlocksManager _, ReturnsNode _, RemovesObject _, UpdatesProviderObject _ -> false;
+            case UnlocksNode _, ReturnsNode _, RemovesObject _, UpdatesProviderObject _ -> false;
         };
     }
 
@@ -98,7 +98,7 @@ public sealed interface Effect {
     record InterruptsNode(Address subject) implements Effect {}
 
     /** Takes a manager out of the Raft group. */
-    record DemotesManager(Address subject) implements Effect {}
+    record DemotesNode(Address subject) implements Effect {}
 
     /** Makes a host leave its swarm, or removes its node from the managers' list. */
     record EndsMembership(Address subject) implements Effect {}
@@ -116,7 +116,7 @@ public sealed interface Effect {
      * Unlocks a manager, which then counts toward the quorum again. If its overlay networking does not start and it runs no standalone
      * container, its engine restarts before the node is back.
      */
-    record UnlocksManager(Address subject) implements Effect {}
+    record UnlocksNode(Address subject) implements Effect {}
 
     /** Confirms that a node is back in service, or tells other systems so. The node's last such step ends its outage. */
     record ReturnsNode(Address subject) implements Effect {}

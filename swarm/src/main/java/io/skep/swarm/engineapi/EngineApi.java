@@ -67,7 +67,7 @@ public final class EngineApi extends EngineReader {
         return updateSpec(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), patch);
     }
 
-    @RequiresEffect({Effect.DemotesManager.class, Effect.PromotesNode.class})
+    @RequiresEffect({Effect.DemotesNode.class, Effect.PromotesNode.class})
     public boolean setNodeRole(String id, String role) throws RemoteException, InterruptedException {
         return updateNode(id, spec -> spec.put("Role", role));
     }

@@ -113,14 +113,13 @@ final class ManagerTurns {
                 .isPresent();
         return wasManager
                 && graph.steps(turn.node()).stream()
-                        .noneMatch(
-                                step -> step.has(Effect.DemotesManager.class) && graph.comesAfter(turn.first(), step));
+                        .noneMatch(step -> step.has(Effect.DemotesNode.class) && graph.comesAfter(turn.first(), step));
     }
 
     private void addMembershipTurns(Address node) {
         List<Node> steps = graph.steps(node);
         Optional<Node> demotion = steps.stream()
-                .filter(step -> step.has(Effect.DemotesManager.class))
+                .filter(step -> step.has(Effect.DemotesNode.class))
                 .findFirst();
         Optional<Node> addition = steps.stream()
                 .filter(step -> step.has(Effect.PromotesNode.class)
@@ -141,7 +140,7 @@ final class ManagerTurns {
             additions.add(new Turn(node, Turn.Kind.ADDITION, addition.get(), NodeTurns.arrival(steps)));
         }
         steps.stream()
-                .filter(step -> step.has(Effect.UnlocksManager.class) && !isReachable)
+                .filter(step -> step.has(Effect.UnlocksNode.class) && !isReachable)
                 .forEach(unlock -> unlocks.add(new Turn(node, Turn.Kind.RECOVERY, unlock, unlock)));
     }
 

@@ -68,7 +68,7 @@ final class NodeTurns {
         } else if (context.change(node) instanceof Change.Delete) {
             boolean losesWorker = isMember(node)
                     && context.effects().has(node, Effect.EndsMembership.class)
-                    && !context.effects().has(node, Effect.DemotesManager.class);
+                    && !context.effects().has(node, Effect.DemotesNode.class);
             return Optional.of(new Turn(node, Turn.Kind.REMOVAL, steps.getFirst(), steps.getLast()))
                     .filter(_ -> losesWorker);
         } else if (isDrainedForRestart(node)) {
@@ -117,7 +117,7 @@ final class NodeTurns {
     /** Returns the last step that is known to wait for a node after a restart. */
     private Node endOfRestart(Address node, Node restart) {
         Stream<Node> waits = graph.steps(node).reversed().stream()
-                .filter(step -> step.has(Effect.ReturnsNode.class) || step.has(Effect.UnlocksManager.class));
+                .filter(step -> step.has(Effect.ReturnsNode.class) || step.has(Effect.UnlocksNode.class));
         return Stream.concat(waits, graph.steps(node.host()).reversed().stream().limit(1))
                 .filter(step -> graph.comesAfter(step, restart))
                 .findFirst()
@@ -153,8 +153,8 @@ final class NodeTurns {
 
     private static boolean changesMembership(Node step) {
         return step.has(Effect.JoinsSwarm.class)
-                || step.has(Effect.DemotesManager.class)
-                || step.has(Effect.UnlocksManager.class);
+                || step.has(Effect.DemotesNode.class)
+                || step.has(Effect.UnlocksNode.class);
     }
 
     private boolean isDrainedForRestart(Address node) {

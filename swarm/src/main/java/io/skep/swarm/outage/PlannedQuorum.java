@@ -21,7 +21,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
     /** Returns the observed managers, both those in the topology and those that the plan removes. */
     static PlannedQuorum observed(PlanContext context) {
         TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses(Kinds.NODE));
-        managers.addAll(context.effects().subjects(Effect.DemotesManager.class));
+        managers.addAll(context.effects().subjects(Effect.DemotesNode.class));
         managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
                 && NodeSpec.of(observed.values()).isManager()));
         TreeSet<Address> reachable = new TreeSet<>(managers);

@@ -25,7 +25,7 @@ public record AwaitManagerReturn(Address address) implements ClusterStep.OnHost 
     /** The manager may come back locked. */
     @Override
     public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.UnlocksManager(address));
+        return List.of(new Effect.UnlocksNode(address));
     }
 
     @Override

@@ -60,7 +60,7 @@ final class QuorumCheck {
     private boolean isBroughtBack(Address node) {
         PlanEffects effects = context.effects();
         return !effects.has(node, Effect.EndsMembership.class)
-                && (effects.has(node, Effect.UnlocksManager.class)
+                && (effects.has(node, Effect.UnlocksNode.class)
                         || effects.has(node.host(), Effect.StartsEngine.class)
                         || effects.has(node.host(), Effect.StartsMachine.class));
     }
@@ -72,8 +72,8 @@ final class QuorumCheck {
                 Address node = effect.subject();
                 boolean joins = effect instanceof Effect.PromotesNode
                         || (effect instanceof Effect.JoinsSwarm join && join.manager());
-                boolean isNew = !reachable.contains(node) || context.effects().has(node, Effect.DemotesManager.class);
-                if (effect instanceof Effect.DemotesManager || (joins && isNew)) {
+                boolean isNew = !reachable.contains(node) || context.effects().has(node, Effect.DemotesNode.class);
+                if (effect instanceof Effect.DemotesNode || (joins && isNew)) {
                     changes.add(Span.of(graph, node, effect, step, step));
                 }
             }
@@ -85,7 +85,7 @@ final class QuorumCheck {
         return managers.contains(outage.node())
                 && graph.steps(outage.node()).stream()
                         .filter(outage.beforeStart())
-                        .noneMatch(step -> step.has(Effect.DemotesManager.class));
+                        .noneMatch(step -> step.has(Effect.DemotesNode.class));
     }
 
     /** A swarm of one or two managers cannot keep its quorum through a restart in any order, so that is for the plan to warn of. */
@@ -94,7 +94,7 @@ final class QuorumCheck {
         for (Span change : changes) {
             Address node = change.node();
             boolean hadQuorum = hasQuorum(reachable.size());
-            if (change.cause() instanceof Effect.DemotesManager) {
+            if (change.cause() instanceof Effect.DemotesNode) {
                 managers.remove(node);
                 reachable.remove(node);
                 if (hadQuorum && !hasQuorum(reachable.size()) && early.isEmpty()) {

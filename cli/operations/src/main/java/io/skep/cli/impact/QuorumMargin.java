@@ -77,9 +77,9 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
             down.remove(node);
         } else if (effect instanceof Effect.PromotesNode) {
             managers.add(node);
-        } else if (effect instanceof Effect.DemotesManager) {
+        } else if (effect instanceof Effect.DemotesNode) {
             managers.remove(node);
-        } else if (effect instanceof Effect.UnlocksManager || effect instanceof Effect.ReturnsNode) {
+        } else if (effect instanceof Effect.UnlocksNode || effect instanceof Effect.ReturnsNode) {
             down.remove(node);
         }
     }

@@ -41,7 +41,7 @@ public record DemoteNode(
 
     @Override
     public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.DemotesManager(address));
+        return List.of(new Effect.DemotesNode(address));
     }
 
     @Override

@@ -38,7 +38,7 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
 
     @Override
     public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.UnlocksManager(address));
+        return List.of(new Effect.UnlocksNode(address));
     }
 
     @Override
@@ -60,7 +60,7 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
      * Restarts the engine, unless the quorum needs it or the restart would stop containers that the plan did not name. A swarm's only
      * manager was unlocked with the user's key.
      */
-    @RequiresEffect({Effect.UnlocksManager.class, Effect.ReturnsNode.class})
+    @RequiresEffect({Effect.UnlocksNode.class, Effect.ReturnsNode.class})
     private boolean restartEngine(ApplyContext context, String id) throws RemoteException, InterruptedException {
         if (!Quorum.read(context, id).toleratesOutage() || runsStandaloneContainers(context)) {
             return false;
