@@ -16,6 +16,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.StandaloneContainers;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.core.Setting;
@@ -149,11 +151,18 @@ public record ChangeSetting(
         if (!remove) {
             validate(values, intent);
         }
+        Optional<StandaloneContainers> containers = Optional.empty();
+        if (spec.entries().containsKey(SKIPS_DRAIN)) {
+            containers = StandaloneContainers.recordOn(EngineHost.of(context, target().engine()));
+        }
         for (int attempt = 1; !tryChange(context, values, intent); attempt++) {
             if (attempt == ATTEMPTS) {
                 throw new RemoteException(target().label() + ": another run keeps changing the host's settings", true);
             }
             context.sleep(Duration.ofSeconds(1));
+        }
+        if (containers.isPresent()) {
+            containers.get().startAfterRestart();
         }
         return remove
                 ? Entries.NONE

@@ -43,7 +43,7 @@ record JumpHostTurn(Address host, List<Node> starts, Node end) {
     }
 
     private static JumpHostTurn of(StepGraph graph, PlanContext context, Address host) {
-        Stream<Address> machine = Stream.ofNullable(context.providedMachines().get(host))
+        Stream<Address> machine = Optional.ofNullable(context.providedMachines().get(host)).stream()
                 .flatMap(provided -> provided.resources().stream());
         List<Node> starts = Stream.concat(Stream.of(host), machine)
                 .flatMap(resource -> graph.steps(resource).stream().limit(1))

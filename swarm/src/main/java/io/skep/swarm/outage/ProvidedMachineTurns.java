@@ -24,7 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Puts every step that takes a provider's VM out of service inside the turn of its node, and refuses a plan in which that is impossible. */
 final class ProvidedMachineTurns {
@@ -52,7 +51,7 @@ final class ProvidedMachineTurns {
     /** Adds the edges, and returns the errors and warnings. */
     List<Diagnostic> order() {
         List<ProvidedMachine> machines = context.addresses(Kinds.HOST).stream()
-                .flatMap(host -> Stream.ofNullable(context.providedMachines().get(host)))
+                .flatMap(host -> Optional.ofNullable(context.providedMachines().get(host)).stream())
                 .filter(machine ->
                         NodeTurns.mayBeServing(context, machine.host().node()))
                 .toList();

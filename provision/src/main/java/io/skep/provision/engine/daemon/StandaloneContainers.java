@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The containers on a host that are no swarm tasks, and that nothing else would start again after a restart. A record on the host
@@ -39,13 +40,24 @@ public record StandaloneContainers(EngineHost host) {
         return reader.download(RECORD).isPresent();
     }
 
+    /** Records a host's running containers before something that may restart its engine. Returns empty if it has no containers. */
+    public static Optional<StandaloneContainers> recordOn(EngineHost host)
+            throws RemoteException, InterruptedException {
+        if (!host.readStatus().hasContainers()) {
+            return Optional.empty();
+        }
+        StandaloneContainers containers = new StandaloneContainers(host);
+        containers.record();
+        return Optional.of(containers);
+    }
+
     /** Records the containers that run now, besides those that an earlier restart has left stopped. */
     public void record() throws RemoteException, InterruptedException {
         run("record");
     }
 
     /** Starts the recorded containers. While the node is drained, those that cannot start are left to the node's own step. */
-    void startAfterRestart() throws RemoteException, InterruptedException {
+    public void startAfterRestart() throws RemoteException, InterruptedException {
         Entries node = host.context().outputs(host.engine().node());
         if (NodeInOutage.READER.read(node).beforeUpgrade().entries().isEmpty()) {
             start();

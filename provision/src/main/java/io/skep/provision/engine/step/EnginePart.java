@@ -5,13 +5,16 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.DaemonSettings;
+import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The parts of an engine that can change, in the order of their steps. This is the one place that knows which changes restart it. */
@@ -62,7 +65,7 @@ public enum EnginePart {
         Address host = engine.host();
         List<Difference> differences = context.differences(engine);
         List<Effect> effects = new ArrayList<>();
-        boolean unread = isUnread(engine, context);
+        boolean unread = isUnread(engine, context) || mayRestartOnNextServer(engine, context);
         if (!unread && !isRunning(engine, context)) {
             effects.add(new Effect.StartsEngine(host));
         } else if (unread
@@ -107,6 +110,24 @@ public enum EnginePart {
                 && !context.observed(host).isStopped()
                 && !context.isPending(host)
                 && !(context.change(host) instanceof Change.Replace);
+    }
+
+    /** A host that is replaced by another existing server may find an engine in use there, which no refresh has read. */
+    private boolean mayRestartOnNextServer(Address engine, PlanContext context) {
+        if (!(context.change(engine.host()) instanceof Change.Replace host)
+                || !HostOutputs.of(host.after()).driver().equals(Optional.of("generic"))) {
+            return false;
+        }
+        Entries spec = context.spec(engine).orElse(Entries.NONE);
+        return switch (this) {
+            case BINARIES -> EngineSpec.of(spec).version().isSet();
+            case SETTINGS ->
+                !DaemonSettings.isReloadable(
+                                Hardening.daemonSettings(spec).entries().keySet())
+                        || spec.entries().containsKey(EngineSpec.TLS);
+            case SYSTEM, HOST_SETTINGS -> true;
+            case IMAGES, USERS, STATE_ONLY -> false;
+        };
     }
 
     /** Returns whether the engine may look for its images in another place after this difference is applied. */

@@ -28,10 +28,7 @@ public record RecordContainers(Address address) implements StepOnHost, Step.Harm
             return Entries.NONE;
         }
         try {
-            EngineHost host = EngineHost.of(context, address.engine());
-            if (host.readStatus().hasContainers()) {
-                new StandaloneContainers(host).record();
-            }
+            StandaloneContainers.recordOn(EngineHost.of(context, address.engine()));
         } catch (RemoteException e) {
             context.progress("warning: containers on " + address.label()
                     + " that have no restart policy will stay stopped: " + e.getMessage());
