@@ -17,13 +17,14 @@ import java.util.Optional;
  * @param generation 0 unless the volume has held data that is still wanted
  * @param series the series of its snapshots; 0 if skep 0.3.0 created it
  */
-record VolumeOutputs(Optional<String> holder, String holderId, long generation, long series) {
+public record VolumeOutputs(
+        Optional<String> name, Optional<String> holder, String holderId, long generation, long series) {
 
     static final Entries RELEASED = Entries.NONE.with("generation", Values.number(0));
 
     private static final SpecReader<VolumeOutputs> READER = SpecReader.of(VolumeOutputs.class);
 
-    static VolumeOutputs of(Entries outputs) {
+    public static VolumeOutputs of(Entries outputs) {
         return READER.read(outputs);
     }
 
@@ -50,7 +51,7 @@ record VolumeOutputs(Optional<String> holder, String holderId, long generation, 
                 : snapshots.stream().map(each -> each.forSeries(series)).toList();
     }
 
-    Optional<Address> holderAddress() {
+    public Optional<Address> holderAddress() {
         return holder.map(Address::parse);
     }
 }

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -64,7 +63,7 @@ public final class TestStepGraph implements StepGraph {
     /** Returns a sequential execution order that always picks the smallest step ID that is ready. */
     public List<String> sequentialOrder() {
         List<String> order = new ArrayList<>();
-        SortedSet<String> remaining = new TreeSet<>();
+        TreeSet<String> remaining = new TreeSet<>();
         nodes.forEach(node -> remaining.add(node.id()));
         while (!remaining.isEmpty()) {
             String next = remaining.stream()

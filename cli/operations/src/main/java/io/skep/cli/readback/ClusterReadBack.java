@@ -15,8 +15,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.swarm.data.VolumeOutputs;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
 
     /** Returns the host that has the data, if the resource is a declared volume. */
     private static Optional<Address> holder(Address resource, Entries outputs) {
-        return resource.is(Kinds.VOLUME) ? Values.textOf(outputs, "holder").map(Address::parse) : Optional.empty();
+        return resource.is(Kinds.VOLUME) ? VolumeOutputs.of(outputs).holderAddress() : Optional.empty();
     }
 
     /** What was read at one moment, and a finding for each read that failed. */
@@ -208,7 +208,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
         private Map<String, Address> volumesByName() {
             Map<String, Address> named = new HashMap<>();
             volumes.forEach(
-                    (volume, outputs) -> Values.textOf(outputs, "name").ifPresent(name -> named.put(name, volume)));
+                    (volume, outputs) -> VolumeOutputs.of(outputs).name().ifPresent(name -> named.put(name, volume)));
             return named;
         }
 

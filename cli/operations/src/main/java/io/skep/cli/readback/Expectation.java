@@ -11,10 +11,10 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.HostImpact;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,8 +91,8 @@ final class Expectation {
     /** Returns whether the plan leaves a host's node drained on purpose. */
     boolean keepsDrained(Address host) {
         return index.spec(host.node())
-                        .flatMap(spec -> Values.textOf(spec, "availability"))
-                        .equals(Optional.of("drain"))
+                        .filter(spec -> NodeSpec.of(spec).isDrained())
+                        .isPresent()
                 || effects().on(host.node(), Effect.DrainsNode.class).stream()
                         .anyMatch(drain -> drain.purpose() == DrainPurpose.AVAILABILITY);
     }

@@ -54,6 +54,17 @@ class StoredProjectsTest {
     }
 
     @Test
+    void a_saved_plan_of_format_5_keeps_its_effects() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-5.json"), project.file("next.plan"));
+
+        JsonNode impact = project.json("show", "-json", "next.plan").path("impact");
+
+        assertThat(impact.path("drains").findValuesAsString("purpose")).containsExactly("replace", "restart");
+        assertThat(impact.path("losses").findValuesAsString("address")).containsExactly("host.w", "volume.data[0]");
+    }
+
+    @Test
     void a_saved_plan_of_format_4_opens_with_its_targets() throws Exception {
         Project project = new Project(target);
         Files.copy(Path.of("src/test/resources/formats/plan-4.json"), project.file("next.plan"));

@@ -10,7 +10,9 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
@@ -29,15 +31,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * Waits until a node that has joined runs its tasks, so that a rolling replacement drains the next node only then.
  *
- * @param services the names of the services that worked when the plan was made
- * @param changing those of them that the plan changes later. If their present version fails on the new node, the next one may not.
+ * @param services the services that worked when the plan was made, by name. Each is {@link #STAYS} or {@link #CHANGES}.
  */
-public record AwaitTasks(Address address, List<String> services, List<String> changing) implements ClusterStep {
+public record AwaitTasks(Address address, Entries services) implements ClusterStep {
+
+    private static final Value STAYS = Values.text("stays");
+    /** The plan changes the service later. If its present version fails on the new node, the next one may not. */
+    private static final Value CHANGES = Values.text("changes");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     /** How long the scheduler gets to give the node a task that has none. After that, the task is taken not to fit there. */
@@ -56,12 +63,13 @@ public record AwaitTasks(Address address, List<String> services, List<String> ch
         if (services.isEmpty()) {
             return Optional.empty();
         }
-        List<String> changing = context.addresses(Kinds.SERVICE).stream()
+        Set<String> changing = context.addresses(Kinds.SERVICE).stream()
                 .filter(service -> !(context.change(service) instanceof Change.NoOp))
                 .map(ObjectNames::dockerName)
-                .filter(services::contains)
-                .toList();
-        return Optional.of(new AwaitTasks(node, services, changing));
+                .collect(Collectors.toSet());
+        SortedMap<String, Value> awaited = new TreeMap<>();
+        services.forEach(name -> awaited.put(name, changing.contains(name) ? CHANGES : STAYS));
+        return Optional.of(new AwaitTasks(node, new Entries(awaited)));
     }
 
     @Override
@@ -108,7 +116,7 @@ public record AwaitTasks(Address address, List<String> services, List<String> ch
         Map<String, List<SwarmTask>> tasks =
                 SwarmTask.list(manager).stream().collect(Collectors.groupingBy(SwarmTask::serviceId));
         return SwarmService.list(manager).stream()
-                .filter(service -> services.contains(service.name())
+                .filter(service -> services.entries().containsKey(service.name())
                         && Placement.of(service).isEligible(node))
                 .flatMap(service ->
                         problemOf(service, tasks.getOrDefault(service.id(), List.of()), id, mayGetMore).stream())
@@ -120,7 +128,7 @@ public record AwaitTasks(Address address, List<String> services, List<String> ch
                 tasks.stream().filter(task -> task.nodeId().equals(id)).toList();
         Optional<SwarmTask> failed =
                 own.stream().filter(task -> !task.error().isEmpty()).findFirst();
-        if (failed.isPresent() && changing.contains(service.name())) {
+        if (failed.isPresent() && services.get(service.name()).equals(CHANGES)) {
             return Optional.empty();
         }
         Optional<SwarmTask> due = own.stream().filter(AwaitTasks::isDue).findFirst();
