@@ -33,6 +33,7 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
+import io.skep.swarm.network.UnmanagedNetworkUsers;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.outage.AroundOutages;
 import io.skep.swarm.outage.CutOffNodes;
@@ -155,6 +156,7 @@ public final class SwarmTypes {
                 new ProtectIngress(),
                 new ContentInUse(),
                 new NetworkReplacementWarning(),
+                new UnmanagedNetworkUsers(),
                 new DistinctPorts(),
                 new NetworkNameWarning(),
                 new DistinctSubnets(),

@@ -168,6 +168,11 @@ public record SwarmTask(JsonNode json) {
         return json.at("/Status/ContainerStatus/ContainerID").asString("");
     }
 
+    /** Returns the ID of the standalone container that this task attaches to a network, or an empty string for any other task. */
+    public String attachedContainerId() {
+        return json.at("/Spec/NetworkAttachmentSpec/ContainerID").asString("");
+    }
+
     /** Returns the host PID of the container's main process. */
     public long pid() {
         return json.at("/Status/ContainerStatus/PID").asLong(0);

@@ -113,6 +113,7 @@ final class FakeObjects {
             return switch (filter.getKey()) {
                 case "node" -> accepted.contains(FakeTasks.nodeOf(object));
                 case "service" -> accepted.contains(FakeTasks.serviceOf(object));
+                case "runtime" -> accepted.contains(object.at("/Spec/Runtime").asString("container"));
                 case "role" -> accepted.contains(object.at("/Spec/Role").asString(""));
                 // A manager matches networks by their full names, regardless of what the API reference says.
                 case "name" ->

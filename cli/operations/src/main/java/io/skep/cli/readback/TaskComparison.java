@@ -52,8 +52,10 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
     private Verdict judge(SwarmService service, SwarmTask task, Optional<SwarmTask> later) {
         Optional<Address> host = before.hostOf(task.nodeId());
         boolean engineRestarted = host.filter(restartedHosts::contains).isPresent();
-        boolean exited =
-                later.filter(ended -> ended.hasFailed() || ended.isComplete()).isPresent();
+        // A running task is rejected only when its node no longer meets its constraints, which is not the task's own
+        // doing.
+        boolean exited = later.filter(ended -> ended.state().equals("failed") || ended.isComplete())
+                .isPresent();
         if (exited && !engineRestarted && host.filter(expected::mayInterrupt).isEmpty()) {
             return Verdict.UNRELATED;
         } else if (expected.mayStopTask(service, host)) {

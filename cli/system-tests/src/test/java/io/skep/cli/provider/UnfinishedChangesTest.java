@@ -155,7 +155,8 @@ class UnfinishedChangesTest {
 
     @Test
     void the_advice_names_no_target_that_is_gone() throws IOException {
-        project.write(object("a", "a") + object("b", "b") + object("c", "c")).apply();
+        // The removal goes first only because b takes its name.
+        project.write(object("a", "new") + object("b", "b") + object("c", "c")).apply();
         provider.reject("new");
         project.write(object("b", "new") + object("c", "c"));
 

@@ -114,6 +114,19 @@ class ReadBackTest extends FleetFixture {
     }
 
     @Test
+    void a_task_that_a_removed_label_evicts_is_the_doing_of_the_apply() throws IOException {
+        edit("swarm { role = \"worker\" }", "swarm {\n role = \"worker\"\n labels = { tier = \"db\" }\n}");
+        edit("node.role==worker", "node.labels.tier==db");
+        succeed("apply", "-auto-approve");
+        edit("tier = \"db\"", "tier = \"web\"");
+
+        assertThat(succeed("apply", "-auto-approve"))
+                .containsSubsequence(
+                        WITHIN, "service db: 1 task stopped on b", OUT_OF_SERVICE, "service db runs 0 of 1")
+                .doesNotContain(UNRELATED);
+    }
+
+    @Test
     void an_autoscaler_is_not_blamed_on_the_apply() throws IOException {
         edit("engine { } # c", NEW_LOG_DRIVER);
         String web = swarm().objects("services").stream()

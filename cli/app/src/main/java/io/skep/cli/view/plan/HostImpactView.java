@@ -42,7 +42,7 @@ final class HostImpactView {
             case RESTART -> "stopped with the engine; skep starts them again";
             case STOP -> "stopped with the machine";
             case DISCONNECT -> "cut off from overlay networks when the host leaves the swarm";
-            case AUTO_REMOVE -> "run with --rm, so removed when the engine stops";
+            case AUTO_REMOVE -> "run with --rm, so removed with any anonymous volumes when the engine stops";
             case REMOVE -> "gone with the engine; not managed by skep";
         };
     }

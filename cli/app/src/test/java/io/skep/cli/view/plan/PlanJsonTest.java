@@ -40,7 +40,7 @@ class PlanJsonTest {
                         "after_unknown":{"ip":true},"before_sensitive":false,"after_sensitive":{"password":true}}}],\
                         "output_changes":{"ip":{"actions":["create"],"before":null,"after":null,"after_unknown":true,\
                         "before_sensitive":false,"after_sensitive":false}},\
-                        "impact":{"drains":[],"undrained_restarts":[],"services":[],"services_complete":true,"unplaceable":[],"left_behind":[],"volumes":[],"quorum":null,"losses":[]},\
+                        "impact":{"drains":[],"undrained_restarts":[],"restart_causes":{},"hosts":[],"services":[],"services_complete":true,"unplaceable":[],"left_behind":[],"volumes":[],"quorum":null,"losses":[]},\
                         "applyable":true,"complete":true,"errored":false}""");
     }
 

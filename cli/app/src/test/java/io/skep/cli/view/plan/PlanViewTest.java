@@ -17,11 +17,17 @@ import io.skep.cli.components.Components;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class PlanViewTest {
@@ -80,7 +86,7 @@ class PlanViewTest {
 
     @Test
     void an_update_shows_changed_attributes_and_counts_the_rest() {
-        Plan plan = plan(update(
+        Plan plan = withSteps(update(
                 "service.redis",
                 SERVICE,
                 SERVICE,
@@ -262,6 +268,28 @@ class PlanViewTest {
 
         assertThat(colored).contains("\u001b[32m+\u001b[0m");
         assertThat(colored.replaceAll("\u001b\\[\\d+m", "")).isEqualTo(render(plan));
+    }
+
+    /** The impact comes from the effects of a plan's steps. */
+    private static Plan withSteps(Change.Update update) {
+        Plan plan = plan(update);
+        Step step = SamplePlans.step(update.address().toString(), "Update");
+        List<Effect> effects = List.of(new Effect.StopsTasks(update.address(), TaskStop.RESTART));
+        PlannedStep planned = new PlannedStep("update", step, new TreeSet<>(), true, ResourceStatus.CHANGING, effects);
+        return new Plan(
+                plan.topology(),
+                plan.digest(),
+                plan.lineage(),
+                plan.serial(),
+                plan.desired(),
+                plan.drift(),
+                plan.changes(),
+                List.of(planned),
+                plan.fingerprints(),
+                plan.outputs(),
+                plan.sources(),
+                plan.variables(),
+                plan.warnings());
     }
 
     private static String render(Plan plan) {
