@@ -33,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -190,10 +191,14 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
         private List<RunFinding> differences(Readings after, Reach reach) {
             Expectation expected = new Expectation(plan, reach, volumesByName());
             List<RunFinding> findings = new ArrayList<>(movedVolumes(expected));
+            Set<String> moved = findings.stream().map(RunFinding::name).collect(Collectors.toSet());
             Set<Address> restarted = new HashSet<>();
             after.hosts().forEach((host, now) -> {
                 HostComparison comparison = new HostComparison(expected, host, baselineOf(host), now);
-                findings.addAll(comparison.findings());
+                // A volume that has moved is not gone, although its former host no longer has it.
+                comparison.findings().stream()
+                        .filter(finding -> finding.kind() != Thing.VOLUME || !moved.contains(finding.name()))
+                        .forEach(findings::add);
                 if (comparison.engineWentDown()) {
                     restarted.add(host);
                 }
@@ -219,14 +224,23 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
                 Optional<String> from = holder(volume, volumes.getOrDefault(volume, Entries.NONE))
                         .map(Address::label);
                 Optional<String> to = holder(volume, context.outputs(volume)).map(Address::label);
-                if (from.isPresent() && to.isPresent() && !from.equals(to) && expected.mayTakeVolume(name)) {
+                boolean isReplaced = from.equals(to)
+                        && !VolumeOutputs.of(volumes.getOrDefault(volume, Entries.NONE))
+                                .holderId()
+                                .equals(VolumeOutputs.of(context.outputs(volume))
+                                        .holderId());
+                if (from.isPresent()
+                        && to.isPresent()
+                        && (isReplaced || !from.equals(to))
+                        && expected.mayTakeVolume(name)) {
                     findings.add(new RunFinding(
                             Verdict.PLANNED,
                             Thing.VOLUME,
                             name,
                             Happening.MOVED,
                             List.of(from.get(), to.get()),
-                            "volume " + name + " moved from " + from.get() + " to " + to.get()));
+                            "volume " + name + " moved from " + from.get() + " to "
+                                    + (isReplaced ? "its successor" : to.get())));
                 }
             });
             findings.sort(Comparator.comparing(RunFinding::name));

@@ -117,6 +117,9 @@ class BuildInputsTest {
                 .doesNotContain("may restart", "nlock");
 
         fleet.edit("on_destroy", "labels = { a = \"b\" }\non_destroy");
+        assertThat(fleet.runSuccessfully("plan")).as("a label is reloaded").doesNotContain("may restart");
+
+        fleet.edit("on_destroy", "log_driver = \"local\"\non_destroy");
         assertThat(fleet.runSuccessfully("plan")).contains("The only manager's engine may restart");
     }
 

@@ -127,6 +127,16 @@ class ReadBackTest extends FleetFixture {
     }
 
     @Test
+    void a_volume_that_follows_its_replaced_host_has_moved() throws IOException {
+        edit("swarm {}", "swarm {}\nvolume \"data\" { host = host.b }");
+        succeed("apply", "-auto-approve");
+
+        assertThat(succeed("apply", "-auto-approve", "-replace=host.b"))
+                .containsSubsequence(WITHIN, "volume data moved from b to its successor")
+                .doesNotContain("is gone");
+    }
+
+    @Test
     void an_autoscaler_is_not_blamed_on_the_apply() throws IOException {
         edit("engine { } # c", NEW_LOG_DRIVER);
         String web = swarm().objects("services").stream()
