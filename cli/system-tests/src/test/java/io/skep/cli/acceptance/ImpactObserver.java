@@ -30,7 +30,9 @@ final class ImpactObserver {
                             container,
                             Optional.ofNullable(now.containers().get(id))));
             compareData(host, old, now);
-            if (isDrained(now, after) && !isDrained(old, before)) {
+            // A host that joins as a drained node had no tasks to lose.
+            boolean wasActive = !old.node().isEmpty() && !isDrained(old, before);
+            if (wasActive && isDrained(now, after)) {
                 note(drains(host, "availability"), host + ": the node is not active");
             }
         }));
