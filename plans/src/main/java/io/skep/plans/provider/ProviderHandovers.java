@@ -23,7 +23,7 @@ import java.util.Set;
  * <ul>
  *   <li>The new one takes the old one's name, as after its block was renamed.
  *   <li>One instance of a counted block is destroyed, and another is replaced without a change of name, as when its list loses an element.
- *   <li>They have no names, and the new one refers to nothing that is new.
+ *   <li>They have no names, and the new one refers to nothing that is new or replaced.
  * </ul>
  *
  * <p>Machines and disks count as the same only by name, because their loss should wait for their successors.
@@ -70,8 +70,9 @@ public final class ProviderHandovers implements OrderRule {
             return address.isCounted() ? Set.of(address.block().toString()) : Set.of();
         }
         boolean refersToNew = context.dependencies(address).stream()
-                .anyMatch(dependency ->
-                        !Kinds.isPassive(dependency.kind()) && context.change(dependency) instanceof Change.Create);
+                .filter(dependency -> !Kinds.isPassive(dependency.kind()))
+                .map(context::change)
+                .anyMatch(other -> other instanceof Change.Create || other instanceof Change.Replace);
         return change instanceof Change.Create && !refersToNew ? Set.of(address.kind()) : Set.of();
     }
 

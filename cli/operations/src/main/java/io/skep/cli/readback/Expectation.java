@@ -14,6 +14,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.HostImpact;
+import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.manager.NodeSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +35,9 @@ final class Expectation {
     private final Map<Address, HostImpact> hosts = new HashMap<>();
     private final boolean movesNetworks;
 
+    /** False for an operation such as a manual drain, whose plan has steps but no forecast for the services. */
+    private final boolean listsAllServices;
+
     /** Creates the expectation. {@code volumes} has the declared volumes that existed, by their names in Docker. */
     Expectation(Plan plan, ReadBack.Reach reach, Map<String, Address> volumes) {
         this.index = new PlanIndex(plan);
@@ -42,13 +46,23 @@ final class Expectation {
         this.startedServices = started.byName(Kinds.SERVICE);
         this.volumes = volumes;
         this.movesNetworks = !started.byName(Kinds.NETWORK).isEmpty();
-        impact.services()
-                .forEach(service -> taskStops
-                        .computeIfAbsent(
-                                ObjectNames.dockerName(service.service().withoutDeposedSuffix()),
-                                _ -> new ArrayList<>())
-                        .addAll(service.effects()));
+        Optional<SwarmImpact> forecast = SwarmImpact.fromStored(plan.metadata().forecasts());
+        this.listsAllServices = forecast.filter(SwarmImpact::complete).isPresent();
+        if (forecast.isEmpty()) {
+            for (Address service : effects().subjects(Effect.StopsTasks.class)) {
+                effects()
+                        .on(service, Effect.StopsTasks.class)
+                        .forEach(stop -> taskStopsOf(service).add(stop.cause()));
+            }
+        }
+
+        impact.services().forEach(service -> taskStopsOf(service.service()).addAll(service.effects()));
         impact.hosts().forEach(host -> hosts.put(host.host(), host));
+    }
+
+    private List<TaskStop> taskStopsOf(Address service) {
+        return taskStops.computeIfAbsent(
+                ObjectNames.dockerName(service.withoutDeposedSuffix()), _ -> new ArrayList<>());
     }
 
     PlanEffects effects() {
@@ -68,7 +82,7 @@ final class Expectation {
         List<TaskStop> stops = taskStops.getOrDefault(service.name(), List.of());
         boolean interrupted = host.filter(this::mayInterrupt).isPresent();
         if (stops.isEmpty()) {
-            return interrupted && !impact.swarm().complete();
+            return interrupted && !listsAllServices;
         }
         // When a surge ends, the swarm chooses which task stops.
         return interrupted || service.startsFirst() || !stops.equals(List.of(TaskStop.RESCHEDULE));

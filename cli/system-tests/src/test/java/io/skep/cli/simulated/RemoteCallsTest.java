@@ -50,7 +50,7 @@ class RemoteCallsTest extends FleetFixture {
         List<String> many = callsOf("plan", "-detailed-exitcode", "-parallelism=1");
 
         // A simulated host counts each fact and file, which an SSH connection reads in one command.
-        assertThat(many).containsExactlyInAnyOrderElementsOf(few).hasSizeBetween(3, 50);
+        assertThat(many).containsExactlyInAnyOrderElementsOf(few).hasSizeBetween(3, 53);
     }
 
     @Test

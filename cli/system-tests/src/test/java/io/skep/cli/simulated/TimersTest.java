@@ -147,7 +147,8 @@ class TimersTest {
         Fleet fleet = new Fleet(directory, JOB);
         fleet.edit("\"30 2 * * *\"", "host.m.address");
 
-        assertThat(fleet.runExpecting(1, "plan", "-replace=host.m")).contains("unknown until apply");
+        assertThat(fleet.runExpecting(1, "plan", "-replace=host.m"))
+                .contains("Value not known until apply", "\"schedule\" of service.report");
     }
 
     @Test

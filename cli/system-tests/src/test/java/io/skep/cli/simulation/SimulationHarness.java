@@ -1,7 +1,6 @@
 package io.skep.cli.simulation;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.readback.ClusterReadBack;
 import io.skep.cli.simulated.CompetingProcess;
 import io.skep.cli.simulated.DisruptionMonitor;
 import io.skep.cli.simulated.LossMonitor;
@@ -17,12 +16,9 @@ import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
-import io.skep.plans.core.apply.ReadBack;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.CredentialStore;
@@ -327,7 +323,7 @@ public final class SimulationHarness implements AutoCloseable {
             volumes.planned(plan, attempt.diagnostics());
             if (plan.isPresent()) {
                 applyResult = Optional.of(new ApplyOperation(operationContext, stop, preflight(operation))
-                        .readingBack(new UndisturbedReadBack())
+                        .readingBack(new UndisturbedReadBack(intercepts -> running = intercepts))
                         .run(plan.get()));
             } else {
                 planDiagnostics = attempt.diagnostics();
@@ -451,24 +447,6 @@ public final class SimulationHarness implements AutoCloseable {
             LocalDirectory.deleteRecursively(dataDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** The read-back of {@code skep apply}. Its requests meet no new faults, so that a seed keeps aiming at the same steps. */
-    private final class UndisturbedReadBack implements ReadBack {
-        @Override
-        public Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException {
-            Baseline baseline = undisturbed(() -> new ClusterReadBack(1).readBaseline(plan, context));
-            return reach -> undisturbed(() -> baseline.compare(reach));
-        }
-
-        private <T> T undisturbed(FanOut.Query<T> read) throws InterruptedException {
-            running = false;
-            try {
-                return read.get();
-            } finally {
-                running = true;
-            }
         }
     }
 

@@ -93,25 +93,27 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
     }
 
     private void awaitRecovery(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        EndedTasks endedTasks = new EndedTasks(context);
         try {
             context.poll(
                     RECOVERY_TIMEOUT,
                     address.label() + ": the services did not recover",
-                    () -> findProblem(context, id),
+                    () -> findProblem(context, id, endedTasks),
                     Optional::isEmpty,
                     Optional::orElseThrow);
         } catch (RemoteException timeout) {
             if (NetworkAgent.isMissing(context, address)) {
                 throw NetworkAgent.missingError(address);
             }
-            throw findProblem(context, id)
+            throw findProblem(context, id, endedTasks)
                     .map(problem -> new RemoteException(
                             "after the engine restart on " + address.label() + ", " + problem + ADVICE, false, timeout))
                     .orElse(timeout);
         }
     }
 
-    private Optional<String> findProblem(ApplyContext context, String id) throws RemoteException, InterruptedException {
+    private Optional<String> findProblem(ApplyContext context, String id, EndedTasks endedTasks)
+            throws RemoteException, InterruptedException {
         List<SwarmTask> nodeTasks =
                 Managers.executeOnce(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
@@ -128,10 +130,15 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             return Optional.of(
                     "no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
-        for (ReplicaStatus service : Managers.executeOnce(context, manager -> ReplicaStatus.of(manager, context))) {
-            if (service.isDegraded()
-                    && !wasDegraded(snapshot, service.id())
-                    && !hasRunOutOfNodes(context, id, service)) {
+        List<ReplicaStatus> degraded =
+                Managers.executeOnce(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                        .filter(service -> service.isDegraded() && !wasDegraded(snapshot, service.id()))
+                        .toList();
+        if (snapshot.isPresent()) {
+            endedTasks.restart(degraded);
+        }
+        for (ReplicaStatus service : degraded) {
+            if (!hasRunOutOfNodes(context, id, service)) {
                 return Optional.of("service " + service.describe());
             }
         }

@@ -236,6 +236,43 @@ class DrainForUpgradeTest extends DrainFixture {
     }
 
     @Test
+    void tasks_that_ended_cleanly_with_the_only_nodes_engine_are_restarted() throws Exception {
+        Fleet fleet = onlyNodeWithEndedTasks(true);
+
+        new CheckUpgraded(A, "").run(fleet.context);
+
+        assertThat(runningTaskNodes(fleet)).hasSize(2);
+    }
+
+    @Test
+    void ended_tasks_of_an_unmanaged_service_are_left_to_its_owner() throws Exception {
+        Fleet fleet = onlyNodeWithEndedTasks(false);
+
+        assertThatThrownBy(() -> new CheckUpgraded(A, "").run(fleet.context))
+                .hasMessageContaining("The tasks of service web ended with the engine");
+        assertThat(runningTaskNodes(fleet)).isEmpty();
+    }
+
+    private static Fleet onlyNodeWithEndedTasks(boolean managed) throws Exception {
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        var spec = createService(fleet, "web", 2, "stop-first", managed);
+        var swarm = fleet.swarmOf("a");
+        swarm.removeByHand(
+                "services", swarm.objects("services").getFirst().path("ID").asString());
+        spec.withObject("/TaskTemplate/RestartPolicy").put("Condition", "on-failure");
+        swarm.makeByHand("services", spec);
+        fleet.context.run(drainSteps(A, "none"));
+        for (var task : swarm.objects("tasks")) {
+            swarm.byHand("tasks", task.path("ID").asString(), json -> {
+                json.put("DesiredState", "shutdown");
+                json.withObjectProperty("Status").put("State", "complete");
+            });
+        }
+        assertThat(runningTaskNodes(fleet)).isEmpty();
+        return fleet;
+    }
+
+    @Test
     void a_manager_is_not_drained_while_the_others_have_no_quorum() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();

@@ -1,0 +1,31 @@
+package io.skep.cli.simulation;
+
+import io.skep.cli.readback.ClusterReadBack;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.apply.ReadBack;
+import io.skep.plans.core.plan.Plan;
+import java.util.function.Consumer;
+
+/**
+ * The read-back of {@code skep apply}. Its requests meet no new faults, so that a seed keeps aiming at the same steps.
+ *
+ * @param setIntercepting turns the harness's interception of requests off and on
+ */
+record UndisturbedReadBack(Consumer<Boolean> setIntercepting) implements ReadBack {
+
+    @Override
+    public Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException {
+        Baseline baseline = undisturbed(() -> new ClusterReadBack(1).readBaseline(plan, context));
+        return reach -> undisturbed(() -> baseline.compare(reach));
+    }
+
+    private <T> T undisturbed(FanOut.Query<T> read) throws InterruptedException {
+        setIntercepting.accept(false);
+        try {
+            return read.get();
+        } finally {
+            setIntercepting.accept(true);
+        }
+    }
+}
