@@ -30,8 +30,10 @@ final class AddressRedirect {
         }
     }
 
-    /** Removes all redirect rules from the host. */
-    static void removeAll(Connection host) throws RemoteException, InterruptedException {
+    /** Removes all redirect rules from the host, and returns whether it had any. */
+    static boolean removeAll(Connection host) throws RemoteException, InterruptedException {
+        boolean hadRule = false;
+
         for (String executable : List.of("iptables", "ip6tables")) {
             // If the kernel or the system has no such table, there is no rule to remove.
             for (Command delete : deleteCommands(
@@ -39,8 +41,10 @@ final class AddressRedirect {
                 if (!host.run(delete).isSuccess()) {
                     throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
                 }
+                hadRule = true;
             }
         }
+        return hadRule;
     }
 
     static Command ruleCommand(String operation, StaleAddress stale, boolean mutating) {

@@ -79,7 +79,18 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             AddressRedirect.add(context.connect(host()), stale);
         }
         if (before.isInactive()) {
-            join(context, engine);
+            try {
+                join(context, engine);
+            } catch (EngineError e) {
+                // A redirect that an earlier run could not remove diverts the host from the manager that has that
+                // address now.
+                boolean mayBeDiverted =
+                        staleAddresses.isEmpty() && e.engineMessage().contains("code = Unavailable");
+                if (!mayBeDiverted || !AddressRedirect.removeAll(context.connect(host()))) {
+                    throw e;
+                }
+                join(context, engine);
+            }
         }
         String id = context.poll(
                         JOIN_TIMEOUT,
