@@ -71,7 +71,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
 
     private static SortedSet<Address> hostsToRead(Plan plan, ReadContext context, Footprint footprint) {
         PlanEffects effects = plan.effects();
-        SortedSet<Address> hosts = new TreeSet<>(footprint.hosts());
+        TreeSet<Address> hosts = new TreeSet<>(footprint.hosts());
         footprint
                 .resources()
                 .forEach(resource -> holder(resource, context.outputs(resource)).ifPresent(hosts::add));
