@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** A topology on {@link UsedServers}, and a seeded series of edits to it. Every kind of edit comes once before any comes again. */
@@ -27,9 +27,9 @@ final class UsedServerEdits {
 
     private final Random random;
     private final List<Kind> deck = new ArrayList<>();
-    private final SortedSet<String> managed = new TreeSet<>(UsedServers.NAMES);
-    private final SortedSet<String> outsideSwarm = new TreeSet<>();
-    private final SortedSet<String> drained = new TreeSet<>();
+    private final NavigableSet<String> managed = new TreeSet<>(UsedServers.NAMES);
+    private final NavigableSet<String> outsideSwarm = new TreeSet<>();
+    private final NavigableSet<String> drained = new TreeSet<>();
     private final Map<String, String> logOptions = new HashMap<>();
     private final Map<String, String> environments = new HashMap<>();
     private int label;
@@ -145,7 +145,7 @@ final class UsedServerEdits {
     }
 
     /** Returns whether the set has the host now. */
-    private static boolean toggle(SortedSet<String> hosts, String host) {
+    private static boolean toggle(NavigableSet<String> hosts, String host) {
         return !hosts.remove(host) && hosts.add(host);
     }
 
