@@ -18,6 +18,7 @@ public sealed interface Effect {
             Map.entry("stops-machine", StopsMachine.class),
             Map.entry("deletes-machine", DeletesMachine.class),
             Map.entry("reconfigures-host", ReconfiguresHost.class),
+            Map.entry("closes-ports", ClosesPorts.class),
             Map.entry("announces-drain", AnnouncesDrain.class),
             Map.entry("drains-node", DrainsNode.class),
             Map.entry("interrupts-node", InterruptsNode.class),
@@ -57,7 +58,7 @@ public sealed interface Effect {
             case StopsTasks stop -> stop.cause() == TaskStop.REMOVE || stop.cause() == TaskStop.REPLACE;
             case StartsEngine _, StartsMachine _, EndsMembership _, JoinsSwarm _, PromotesNode _, UpdatesNode _ ->
                 false;
-            case UnlocksNode _, ReturnsNode _, RemovesObject _, UpdatesProviderObject _ -> false;
+            case UnlocksNode _, ReturnsNode _, RemovesObject _, UpdatesProviderObject _, ClosesPorts _ -> false;
         };
     }
 
@@ -87,6 +88,9 @@ public sealed interface Effect {
 
     /** Changes a setting of a host that is in use. The engine keeps running, but the host's own programs may restart. */
     record ReconfiguresHost(Address subject) implements Effect {}
+
+    /** Keeps other machines from some ports of a host that is in use. What listens there keeps running. */
+    record ClosesPorts(Address subject) implements Effect {}
 
     /** Tells other systems that a node is about to be drained, so that a load balancer may stop using it. */
     record AnnouncesDrain(Address subject) implements Effect {}

@@ -1,7 +1,10 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -11,8 +14,17 @@ import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Warns about a published port that no firewall opens. Opening it on some nodes only is taken to be deliberate. */
+/**
+ * Finds the ports that a plan closes, and warns about a published port that no firewall opens. Opening it on some nodes only is taken
+ * to be deliberate.
+ */
 public final class ClosedPortWarning implements PlanCheck {
+
+    @Override
+    public Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
+            throws InterruptedException {
+        return ClosedPortSurvey.read(context, scope, changes, effects);
+    }
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -28,11 +40,14 @@ public final class ClosedPortWarning implements PlanCheck {
                 .flatMap(spec -> spec.allow().stream())
                 .flatMap(allow -> FirewallPort.listOf(allow.ports().known()).stream())
                 .toList();
+        // A host-mode port is only on the nodes of the service's tasks, which may be those without a firewall.
+        boolean coversAllNodes =
+                firewalls.size() >= context.desiredAddresses(Kinds.NODE).size();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-            List<String> closed = publishedPorts(context.spec(service).orElse(Entries.NONE)).stream()
+            List<String> closed = publishedPorts(context.spec(service).orElse(Entries.NONE), coversAllNodes).stream()
                     .filter(port -> open.stream().noneMatch(range -> range.contains(port)))
-                    .map(port -> "\"" + port.numbers() + "/" + port.protocol() + "\"")
+                    .map(port -> "\"" + port.text() + "\"")
                     .toList();
             if (!closed.isEmpty()) {
                 String ports = String.join(", ", closed);
@@ -47,10 +62,11 @@ public final class ClosedPortWarning implements PlanCheck {
     }
 
     /** Returns the ports that a service publishes, except those that are sensitive, unknown or chosen by the swarm. */
-    private static List<FirewallPort> publishedPorts(Entries service) {
+    private static List<FirewallPort> publishedPorts(Entries service, boolean withHostMode) {
         List<FirewallPort> ports = new ArrayList<>();
         for (TopologyFacts.Service.Port port : TopologyFacts.Service.of(service).ports()) {
-            if (port.published() instanceof Value.Numeric published
+            if ((withHostMode || !port.mode().is("host"))
+                    && port.published() instanceof Value.Numeric published
                     && port.protocol() instanceof Value.Text(String protocol)) {
                 FirewallPort.parse(published.plain() + "/" + protocol).ifPresent(ports::add);
             }

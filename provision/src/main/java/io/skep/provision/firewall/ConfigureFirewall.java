@@ -1,7 +1,10 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -9,20 +12,32 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.step.StepOnHost;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Installs or changes a host's firewall, and keeps the new rules only if skep can still open a connection. */
-public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost, Step.Harmless {
+public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost {
 
     @Override
     public String title() {
         return "Configure the firewall on " + address.label();
+    }
+
+    /** Nothing listens on a machine that the plan creates. A server that takes the place of another has a past of its own. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean isInUse = context.change(target()) instanceof Change.Replace replace
+                ? HostOutputs.of(replace.after()).driver().equals(Optional.of("generic"))
+                : !(context.observed(target()) instanceof Observed.Absent);
+        return isInUse ? List.of(new Effect.ClosesPorts(target())) : List.of();
     }
 
     @Override
@@ -44,13 +59,18 @@ public record ConfigureFirewall(Address address, Entries spec) implements StepOn
         }
         FirewallScripts.requireSuccess(host.run(FirewallScripts.INSTALL), target(), "cannot install the firewall");
         Members.write(host, target(), resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
-        CommandResult trial = host.run(FirewallScripts.withFile(FirewallScripts.TRY, Ruleset.render(resolved, status)));
+        CommandResult trial = tryRules(host, Ruleset.render(resolved, status));
         FirewallScripts.requireSuccess(
                 trial,
                 target(),
                 "cannot load the firewall rules, which need a kernel with nf_tables and connection tracking");
         confirm(host, trial.stdout().strip());
         return FirewallType.outputs(resolved.member());
+    }
+
+    @RequiresEffect(Effect.ClosesPorts.class)
+    private static CommandResult tryRules(Connection host, String rules) throws RemoteException, InterruptedException {
+        return host.run(FirewallScripts.withFile(FirewallScripts.TRY, rules));
     }
 
     private void installNftables(ApplyContext context, Connection host, HostFacts facts)

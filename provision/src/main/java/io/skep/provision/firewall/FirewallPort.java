@@ -37,4 +37,9 @@ record FirewallPort(String protocol, int first, int last) {
     String numbers() {
         return first == last ? Integer.toString(first) : first + "-" + last;
     }
+
+    /** Returns the port or range as an {@code allow} block takes it. */
+    String text() {
+        return numbers() + "/" + protocol;
+    }
 }

@@ -7,6 +7,7 @@ import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The spec of a firewall. Its outputs hold only {@code member}.
@@ -31,5 +32,13 @@ record FirewallSpec(
 
     static FirewallSpec of(Entries values) {
         return READER.read(values);
+    }
+
+    /** Returns whether the swarm's members, the administrators or the sources of an {@code allow} block can reach a port. */
+    boolean opens(FirewallPort port) {
+        Stream<String> allowed = allow.stream().flatMap(block -> block.ports().known().stream());
+        Stream<String> own = Stream.concat(swarmPorts.known().stream(), tlsPort.known().map(String::valueOf).stream());
+        return FirewallPort.listOf(Stream.concat(allowed, own).toList()).stream()
+                .anyMatch(range -> range.contains(port));
     }
 }

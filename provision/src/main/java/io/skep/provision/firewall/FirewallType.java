@@ -30,6 +30,9 @@ public final class FirewallType extends OnHostType {
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.FIREWALL;
 
+    static final String NOT_LOADED = "not loaded";
+    static final String RULES_DIFFER = "rules differ";
+
     @Override
     public String kind() {
         return KIND;
@@ -80,11 +83,11 @@ public final class FirewallType extends OnHostType {
         SortedSet<String> members = member ? Members.recorded(context, Set.of()) : new TreeSet<>();
         Value summary;
         if (!status.has("loaded")) {
-            summary = Values.text("not loaded");
+            summary = Values.text(NOT_LOADED);
         } else if (!status.hasFile("control", FirewallScripts.CONTROL)) {
             summary = Values.text("outdated");
         } else if (applied.isEmpty() || !status.has("intact")) {
-            summary = Values.text("rules differ");
+            summary = Values.text(RULES_DIFFER);
         } else if (!status.hasFile("members", FirewallScripts.file(Ruleset.members(members)))) {
             summary = Values.text("members differ");
         } else {

@@ -14,6 +14,9 @@ import java.util.SortedMap;
  */
 public record SimulatedFirewall(SortedMap<String, String> files) {
 
+    /** The file with what listens on a simulated host, as {@link Listeners} reads it. Nothing does unless it is written. */
+    public static final String LISTENERS = "/run/listeners";
+
     private static final String CONTROL = FirewallScripts.DIRECTORY + "/control";
     private static final String RULES = FirewallScripts.DIRECTORY + "/rules.nft";
     private static final String MEMBERS = FirewallScripts.DIRECTORY + "/members.nft";
@@ -28,6 +31,8 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
                 .orElse("");
         if (line.equals(FirewallStatus.COMMAND.line())) {
             return success(status());
+        } else if (line.equals(Listeners.COMMAND.line())) {
+            return success(files.getOrDefault(LISTENERS, ""));
         } else if (line.equals(FirewallScripts.TRY.line())) {
             files.put(TRIAL, input);
             return success(TRIAL_ID);

@@ -9,6 +9,7 @@ import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
 import io.skep.provision.engine.rules.RestartCauses;
+import io.skep.provision.firewall.ClosedPorts;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
@@ -39,7 +40,8 @@ public record PlanImpact(
         List<PermanentLoss> losses,
         List<VolumeImpact> volumes,
         List<Address> providerUpdates,
-        List<Address> hiddenImages) {
+        List<Address> hiddenImages,
+        List<ClosedPorts> closedPorts) {
 
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
@@ -70,7 +72,8 @@ public record PlanImpact(
                 PermanentLoss.of(effects, swarm, hosts),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),
                 List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)),
-                List.copyOf(effects.subjects(Effect.HidesData.class)));
+                List.copyOf(effects.subjects(Effect.HidesData.class)),
+                ClosedPorts.fromStored(plan.metadata().forecasts(), effects));
     }
 
     /** Returns whether a host's node is drained, and comes back on the same machine. A server that leaves has restarts of its own. */
@@ -118,6 +121,7 @@ public record PlanImpact(
                 && volumes.isEmpty()
                 && providerUpdates.isEmpty()
                 && hiddenImages.isEmpty()
+                && closedPorts.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }
 }

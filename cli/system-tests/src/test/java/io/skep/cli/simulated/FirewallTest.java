@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
+import io.skep.provision.firewall.SimulatedFirewall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -228,6 +229,35 @@ class FirewallTest extends FleetFixture {
                 """);
 
         assertThat(unwrappedOutput(0, "plan")).contains("publishes \"8050/tcp\", which no firewall opens");
+    }
+
+    @Test
+    void the_impact_names_what_listens_on_the_ports_that_it_closes() throws IOException {
+        writeFirewall("");
+        apply();
+        world.write("w1", SimulatedFirewall.LISTENERS, """
+                socket tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=1,fd=3))
+                socket tcp LISTEN 0 511 [::]:80 [::]:* users:(("nginx",pid=2,fd=3))
+                socket tcp LISTEN 0 244 127.0.0.1:6379 0.0.0.0:* users:(("redis",pid=3,fd=3))
+                socket tcp LISTEN 0 4096 *:7946 *:* users:(("dockerd",pid=4,fd=3))
+                socket tcp LISTEN 0 4096 0.0.0.0:8082 0.0.0.0:* users:(("docker-proxy",pid=5,fd=3))
+                socket udp UNCONN 0 0 10.0.0.5%eth0:68 0.0.0.0:* users:(("dhclient",pid=6,fd=3))
+                socket tcp        0      0 0.0.0.0:5432            0.0.0.0:*               LISTEN      7/postgres
+                container legacy-db service= 0.0.0.0:8082->80/tcp, [::]:8082->80/tcp, 127.0.0.1:9000->9000/tcp, 81/tcp
+                container turn.1.x service=turn 0.0.0.0:8099-8103->8099-8103/udp
+                """);
+
+        writeFirewall(FIREWALL);
+        assertThat(unwrappedOutput(0, "plan"))
+                .contains("Ports in use that a firewall closes: host.worker[\"w1\"]: 5432/tcp of program postgres"
+                        + " host.worker[\"w1\"]: 8082/tcp of container legacy-db"
+                        + " host.worker[\"w1\"]: 8101-8103/udp of service turn Lowest quorum");
+        apply();
+
+        writeFirewall(FIREWALL.replace("\"80\", ", ""));
+        assertThat(unwrappedOutput(0, "plan"))
+                .contains("firewall closes: host.worker[\"w1\"]: 80/tcp of program nginx Lowest quorum");
+        assertThat(unwrappedOutput(0, "plan", "-refresh=false")).contains("host.m1 (not read, so any port");
     }
 
     @ParameterizedTest

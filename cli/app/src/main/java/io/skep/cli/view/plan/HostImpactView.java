@@ -3,6 +3,7 @@ package io.skep.cli.view.plan;
 import io.skep.cli.view.plan.ImpactView.Item;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
+import io.skep.provision.firewall.ClosedPorts;
 import io.skep.swarm.impact.HostContents.OtherSwarm;
 import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.HostImpact.ContainerFate;
@@ -80,5 +81,18 @@ final class HostImpactView {
 
     private Item item(HostImpact host, String noun, List<String> names, String note) {
         return new Item(host.host() + ": " + noun + Wording.list(names, maxNames), note);
+    }
+
+    static List<Item> closedPorts(List<ClosedPorts> hosts) {
+        List<Item> items = new ArrayList<>();
+        for (ClosedPorts host : hosts) {
+            if (!host.read()) {
+                items.add(new Item(host.host().toString(), "not read, so any port that no allow block lists"));
+            }
+            host.uses()
+                    .forEach(use -> items.add(
+                            new Item(host.host() + ": " + String.join(", ", use.ports()) + " of " + use.user(), "")));
+        }
+        return items;
     }
 }

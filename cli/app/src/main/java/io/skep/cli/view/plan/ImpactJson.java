@@ -7,6 +7,7 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
+import io.skep.provision.firewall.ClosedPorts;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.HostContents;
 import io.skep.swarm.impact.HostImpact;
@@ -37,6 +38,12 @@ public final class ImpactJson {
                 .with("quorum", impact.quorum().map(ImpactJson::quorum))
                 .withEach("losses", impact.losses(), ImpactJson::loss)
                 .withIf(
+                        !impact.closedPorts().isEmpty(),
+                        "closed_ports",
+                        impact.closedPorts().stream()
+                                .map(closed -> closedPorts(closed).map())
+                                .toList())
+                .withIf(
                         !impact.hiddenImages().isEmpty(),
                         "hidden_images",
                         impact.hiddenImages().stream().map(Address::toString).toList())
@@ -64,6 +71,16 @@ public final class ImpactJson {
                                 .with("effect", container.fate().key()))
                 .with("volumes", host.volumes())
                 .with("other_swarm", host.otherSwarm().map(ImpactJson::otherSwarm));
+    }
+
+    private static JsonWriter.Fields closedPorts(ClosedPorts closed) {
+        return JsonWriter.object()
+                .with("address", closed.host().toString())
+                .with("read", closed.read())
+                .withEach(
+                        "uses",
+                        closed.uses(),
+                        use -> JsonWriter.object().with("user", use.user()).with("ports", use.ports()));
     }
 
     private static JsonWriter.Fields otherSwarm(HostContents.OtherSwarm swarm) {

@@ -102,6 +102,8 @@ public final class ImpactView {
                         "Engines whose images may be hidden",
                         true,
                         addresses(impact.hiddenImages(), "the files stay; undo the change to see them again")),
+                new Topic(
+                        "Ports in use that a firewall closes", true, HostImpactView.closedPorts(impact.closedPorts())),
                 new Topic("Volumes that move", false, volumes(impact.volumes(), false)),
                 new Topic(
                         "Volumes restored from a backup, without what was written since",

@@ -1,0 +1,84 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Reads the hosts whose firewall a plan installs or changes, and no others, for the plan's {@link ClosedPorts}. */
+final class ClosedPortSurvey {
+
+    /** Every firewall admits the replies of a DHCP server. */
+    private static final List<FirewallPort> DHCP = FirewallPort.listOf(List.of("68/udp", "546/udp"));
+
+    private ClosedPortSurvey() {}
+
+    static Entries read(ReadContext context, OrderRule.SurveyScope scope, List<Change> changes, PlanEffects effects)
+            throws InterruptedException {
+        List<Address> hosts = new ArrayList<>(effects.subjects(Effect.ClosesPorts.class));
+        if (hosts.isEmpty()) {
+            return Entries.NONE;
+        }
+        // The server that takes another's place has no connection yet.
+        changes.stream().filter(Change.Replace.class::isInstance).forEach(change -> hosts.remove(change.address()));
+        hosts.removeIf(host -> !(context.observed(host) instanceof Observed.Present));
+        Map<Address, Entries> firewalls = scope.desired().apply(FirewallType.KIND);
+        List<Optional<ClosedPorts>> found = FanOut.map(
+                hosts,
+                scope.parallelism(),
+                host -> read(
+                        context,
+                        host,
+                        FirewallSpec.of(firewalls.getOrDefault(host.as(FirewallType.KIND), Entries.NONE))));
+        return ClosedPorts.toStored(found.stream().flatMap(Optional::stream).toList());
+    }
+
+    private static Optional<ClosedPorts> read(ReadContext context, Address host, FirewallSpec after)
+            throws InterruptedException {
+        if (context.observed(host).isStopped()) {
+            return Optional.of(new ClosedPorts(host, true, List.of()));
+        }
+        try {
+            ReadOnlyConnection connection = context.connectReadOnly(host);
+            CommandResult result = connection.query(Listeners.COMMAND);
+            FirewallScripts.requireSuccess(result, host, "cannot list the ports in use");
+            Set<Long> sshPorts =
+                    FirewallStatus.read(connection, host, context.outputs(host)).sshPorts();
+            Optional<FirewallSpec> before = rulesInForce(context.observed(host.as(FirewallType.KIND)));
+
+            SortedMap<FirewallPort, String> users = Listeners.parse(result.stdout());
+            users.keySet().removeIf(port -> DHCP.contains(port) || after.opens(port));
+            users.keySet().removeIf(port -> port.protocol().equals("tcp") && sshPorts.contains((long) port.first()));
+            before.ifPresent(rules -> users.keySet().removeIf(port -> !rules.opens(port)));
+            return Optional.of(ClosedPorts.of(host, users));
+        } catch (RemoteException e) {
+            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** A table that is missing or was edited may let anything through. */
+    private static Optional<FirewallSpec> rulesInForce(Observed firewall) {
+        return firewall instanceof Observed.Present present
+                        && present.values().get(FirewallBlock.STATUS) instanceof Value.Text(String status)
+                        && !Set.of(FirewallType.NOT_LOADED, FirewallType.RULES_DIFFER)
+                                .contains(status)
+                ? Optional.of(FirewallSpec.of(present.values()))
+                : Optional.empty();
+    }
+}
