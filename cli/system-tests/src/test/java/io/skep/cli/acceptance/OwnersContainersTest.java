@@ -52,6 +52,8 @@ class OwnersContainersTest {
             ExecStartPre=/bin/sh -c 'touch /run/starting; while [ -e /run/hold ]; do sleep 0.2; done'
             END
             """;
+    private static final String SET_DATA_ROOT =
+            "mkdir -p /etc/docker; echo '{\"data-root\": \"/srv/docker\"}' > /etc/docker/daemon.json";
     private static final String LOG_LIMIT = "log_opts = { max-size = \"5m\" }";
     private static final String LABELS = "labels = { site = \"north\", rack = \"1\" }";
 
@@ -79,8 +81,13 @@ class OwnersContainersTest {
                 docker run -d --stop-timeout 1 --name meshed --restart unless-stopped --network mesh nap
                 docker run -d --stop-timeout 1 --name once --rm nap
                 docker run --name idle nap sleep 0
+                docker run -d --stop-timeout 1 --name retired --restart always nap
+                docker stop retired
                 """);
-        example.write(SWARM.formatted(LOG_LIMIT));
+        String inspectRetired = "docker inspect -f '{{.State.StartedAt}} {{.HostConfig.RestartPolicy.Name}}' retired";
+        List<String> retired = on("b", inspectRetired);
+
+        example.edit("engine {  }", "engine { " + LOG_LIMIT + " }");
 
         LocalCommand.RunningProcess apply = skep.start("apply", "-auto-approve");
         Process killed = apply.process();
@@ -94,15 +101,29 @@ class OwnersContainersTest {
         String resumed = skep.succeed("apply", "-auto-approve");
 
         assertThat(running("b")).as(resumed).containsExactlyInAnyOrder("ledger", "meshed");
+        assertThat(on("b", inspectRetired))
+                .as("it has not run, and has its policy")
+                .isEqualTo(retired);
         assertThat(resumed).containsIgnoringWhitespaces("container once no longer exists");
         assertThat(skep.run("plan", "-detailed-exitcode").exitCode()).isZero();
 
         String rebooted = skep.succeed("restart", "-auto-approve", "b");
         assertThat(running("b")).as(rebooted).containsExactlyInAnyOrder("ledger", "meshed");
+        assertThat(on("b", inspectRetired)).isEqualTo(retired);
 
         skep.succeed("swarm", "backup", "-without-majority", "-out=" + root.resolve("swarm.backup"));
         assertThat(running("a")).containsExactly("notes");
         assertThat(on("b", "ls /var/lib/skep")).doesNotContain("stopped-containers");
+
+        example.edit("engine {}", "engine { data_root = \"/srv/docker\" }");
+        String stop = "systemctl stop docker.socket docker";
+        String copy = "mkdir -p /srv/docker && cp -a /var/lib/docker/. /srv/docker/";
+        assertThat(skep.run("plan").text()).containsIgnoringWhitespaces(stop).containsIgnoringWhitespaces(copy);
+        on("a", String.join("\n", stop, copy, SET_DATA_ROOT, "systemctl start docker"));
+        Await.that("the manager is back").until(() -> on("a", "docker node ls -q || true"), ids -> ids.size() == 2);
+        skep.succeed("apply", "-auto-approve");
+        assertThat(on("a", "docker info -f '{{.DockerRootDir}}'; docker start notes"))
+                .containsExactly("/srv/docker", "notes");
     }
 
     @Test

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * The containers on a host that are no swarm tasks, and that nothing else would start again after a restart. A record on the host
- * lists them until they run, so it outlasts skep and a reboot.
+ * lists them until they run, so it outlasts skep and a reboot. It also lists the stopped containers that are kept from starting with
+ * the engine.
  */
 public record StandaloneContainers(EngineHost host) {
 

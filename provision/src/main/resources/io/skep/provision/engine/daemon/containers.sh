@@ -2,6 +2,8 @@
 # Records the running containers that are no swarm tasks, and starts them after a restart of the engine or the host.
 # After its format, the record has one line for each container, oldest first: ID NAME RUN. RUN identifies the run of the engine in
 # which the container was seen, so that one that has ended by itself, with no restart in between, is not started again.
+# Docker starts a stopped container whose policy is "always" with the engine. Stopping it again would be too late for an old copy of a
+# database, so it has the policy "unless-stopped" until the restart is over. Its line has "held" in place of RUN.
 # Usage: containers.sh RECORD record | start | start-local | forget
 set -u
 record=$1
@@ -19,7 +21,24 @@ current_run() {
 
 # Prints the lines of the containers that a restart has stopped.
 interrupted() {
-    [ ! -e "$record" ] || awk -v run="$run" 'NR > 1 && (run == "" || $3 "" != run "")' "$record"
+    [ ! -e "$record" ] || awk -v run="$run" 'NR > 1 && $3 != "held" && (run == "" || $3 "" != run "")' "$record"
+}
+
+held() {
+    [ ! -e "$record" ] || awk '$3 == "held"' "$record"
+}
+
+# Prints a line for each stopped container that the engine would start. One that is removed meanwhile fails only its own inspection.
+stopped_with_policy_always() {
+    # shellcheck disable=SC2086
+    [ -z "$1" ] || timeout 60 docker inspect -f '{{.Id}} {{.Name}} {{.HostConfig.RestartPolicy.Name}}' $1 |
+        awk '$3 == "always" { print $1, substr($2, 2), "held" }'
+}
+
+# Changes a container's restart policy from one to another, unless it is gone or its owner has chosen a third.
+change_policy() {
+    [ "$(timeout 60 docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" != "$2" ] ||
+        timeout 60 docker update --restart "$3" "$1" > /dev/null
 }
 
 save() {
@@ -33,6 +52,7 @@ save() {
 record_running() {
     running=$(timeout 60 docker ps --no-trunc --filter status=running \
         --format '{{.ID}} {{.Names}} {{.Label "com.docker.swarm.task.id"}}') || exit 1
+    stopped=$(timeout 60 docker ps --no-trunc --quiet --filter status=exited) || exit 1
     save "$({
         echo "$running" | awk -v run="$run" '
             NF == 2 && $2 != "skep-container-check" {
@@ -41,7 +61,12 @@ record_running() {
             }
             END { printf "%s", lines }'
         interrupted
-    } | awk '!seen[$1]++')"
+        stopped_with_policy_always "$stopped"
+        held
+    } | awk '!seen[$1, $3 == "held"]++')" || exit 1
+    for id in $(held | cut -d ' ' -f 1); do
+        change_policy "$id" always unless-stopped || exit 1
+    done
 }
 
 # A drained worker does not know its swarm's networks at all.
@@ -56,6 +81,9 @@ uses_swarm_network() {
 start_interrupted() {
     all=$(timeout 60 docker ps --all --no-trunc --format '{{.ID}} {{.Names}}') || exit 1
     running=$(timeout 60 docker ps --no-trunc --quiet) || exit 1
+    for id in $(held | cut -d ' ' -f 1); do
+        change_policy "$id" unless-stopped always || exit 1
+    done
     remaining=
     while read -r id name seen_in; do
         if [ -z "$id" ] || echo "$running" | grep -qxF "$id"; then
