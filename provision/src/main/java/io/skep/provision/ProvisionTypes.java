@@ -5,6 +5,7 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.BundledImagesRule;
@@ -13,6 +14,7 @@ import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
+import io.skep.provision.engine.rules.MembersKeepStorage;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
 import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.rules.RestartCauses;
@@ -90,6 +92,7 @@ public final class ProvisionTypes {
                 new BundledImagesRule(),
                 new ManagerProxyWarning(),
                 new DataRootWarning(),
+                new MembersKeepStorage(),
                 new VersionWarnings(),
                 new CloudMtuWarning(),
                 new ClosedPortWarning(),
@@ -105,7 +108,7 @@ public final class ProvisionTypes {
      */
     public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> result = new TreeMap<>(resources);
-        Optional<String> rotation = TlsBlock.serversRotation(resources);
+        Optional<Value> rotation = TlsBlock.serversRotation(resources);
         result.replaceAll((address, resource) -> address.kind().equals(EngineType.KIND)
                 ? EngineType.withCertificateAuthority(resource, rotation)
                 : resource);

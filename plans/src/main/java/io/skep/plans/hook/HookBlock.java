@@ -32,13 +32,14 @@ public final class HookBlock implements BlockType {
 
     static final Schema SCHEMA = Schema.of(
             Attribute.required(
-                    ON,
-                    new Type.ListOf(
-                            new Type.OneOf(Stream.of(HookEvent.values())
-                                    .map(HookEvent::keyword)
-                                    .toList()),
-                            false),
-                    "When to run: after_create, after_join, before_drain or after_return."),
+                            ON,
+                            new Type.ListOf(
+                                    new Type.OneOf(Stream.of(HookEvent.values())
+                                            .map(HookEvent::keyword)
+                                            .toList()),
+                                    false),
+                            "When to run: after_create, after_join, before_drain or after_return.")
+                    .assumedIfUnknown(),
             Attribute.optional(
                     LOCAL,
                     new Type.ListOf(new Type.Text(), true),
@@ -46,13 +47,15 @@ public final class HookBlock implements BlockType {
             Attribute.optional(
                     REMOTE, new Type.ListOf(new Type.Text(), true), "A command to run as root on the affected host."),
             Attribute.optional(
-                    RUN_ON,
-                    new Type.Reference(Kinds.HOST),
-                    "Another host to run the remote command on, such as a load balancer."),
+                            RUN_ON,
+                            new Type.Reference(Kinds.HOST),
+                            "Another host to run the remote command on, such as a load balancer.")
+                    .assumedIfUnknown(),
             Attribute.optional(
-                    HOSTS,
-                    new Type.ListOf(new Type.Text(), false),
-                    "The hosts whose events count, as addresses in quotes, such as \"host.worker\". Default: all."),
+                            HOSTS,
+                            new Type.ListOf(new Type.Text(), false),
+                            "The hosts whose events count, as addresses in quotes, such as \"host.worker\". Default: all.")
+                    .assumedIfUnknown(),
             Attribute.optional(
                     ENVIRONMENT,
                     new Type.MapOf(new Type.Text(), false),
@@ -90,7 +93,7 @@ public final class HookBlock implements BlockType {
             }
         }
         HookSpec spec = HookSpec.of(body);
-        spec.hosts().stream()
+        spec.hosts().known().stream()
                 .filter(text -> Hooks.parseSelector(text).isEmpty())
                 .forEach(text -> report(
                         block,

@@ -15,11 +15,11 @@ import java.util.Optional;
 
 /** The settings of a hook. A {@code declared} component holds a field as it is. */
 record HookSpec(
-        List<String> on,
+        PartlyKnown<List<String>> on,
         PartlyKnown<List<String>> local,
         PartlyKnown<List<String>> remote,
-        Optional<String> runOn,
-        List<String> hosts,
+        Value runOn,
+        PartlyKnown<List<String>> hosts,
         PartlyKnown<Map<String, String>> environment,
         MaybeKnown<Duration> timeout,
         @Named(HookBlock.LOCAL) Value declaredLocal,
@@ -33,14 +33,19 @@ record HookSpec(
     }
 
     boolean runsFor(HookEvent event, Address host) {
-        return on.contains(event.keyword())
+        return on.known().contains(event.keyword())
                 && (declaredHosts instanceof Value.Nothing
-                        || hosts.stream().anyMatch(selector -> Hooks.matches(selector, host)));
+                        || hosts.known().stream().anyMatch(selector -> Hooks.matches(selector, host)));
     }
 
-    /** Returns the host that {@code run_on} refers to. Outside modules, a reference is stored without its kind. */
+    /**
+     * Returns the host that {@code run_on} refers to. Outside modules, a reference is stored without its kind. One that only apply
+     * has chosen is the whole host.
+     */
     Optional<Address> runOnHost() {
-        return runOn.map(reference -> Hooks.parseSelector(reference)
+        Value chosen = runOn instanceof Entries host ? host.get("resource") : runOn;
+        Optional<String> name = chosen instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
+        return name.map(reference -> Hooks.parseSelector(reference)
                 .or(() -> Hooks.parseSelector(Kinds.HOST + "." + reference))
                 .orElseGet(() -> Address.of(Kinds.HOST, reference)));
     }

@@ -38,7 +38,7 @@ public final class HooksBeforeUse implements OrderRule {
                             context.describe(hook) + " runs on " + host
                                     + ", which will not exist. Correct \"run_on\".")));
             if (!graph.steps(hook).isEmpty()) {
-                spec.hosts().stream()
+                spec.hosts().known().stream()
                         .filter(selector -> hosts.stream().noneMatch(host -> Hooks.matches(selector, host)))
                         .forEach(selector -> diagnostics.add(Diagnostic.warning(
                                 "Hook matches no host",

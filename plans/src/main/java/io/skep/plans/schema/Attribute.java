@@ -29,6 +29,11 @@ public record Attribute(
         AT_APPLY,
         /** A plan is more exact with it. Releases have applied it correctly while unknown, so that only gets a warning. */
         PREFERABLY_TO_PLAN,
+        /**
+         * Like {@link #TO_PLAN}, but releases have applied it while it waited for one of skep's own resources. That only gets a
+         * warning, and the plan assumes the value that the state gives, if there is one.
+         */
+        TO_PLAN_OR_ASSUMED,
         /** It decides which resources or steps there are, so a plan is refused while it waits for a provider's value. */
         TO_PLAN
     }
@@ -73,6 +78,11 @@ public record Attribute(
     /** Returns a copy whose value a plan must know. */
     public Attribute neededToPlan() {
         return needed(Need.TO_PLAN);
+    }
+
+    /** Returns a copy with the need {@link Need#TO_PLAN_OR_ASSUMED}. */
+    public Attribute assumedIfUnknown() {
+        return needed(Need.TO_PLAN_OR_ASSUMED);
     }
 
     /** Returns a copy whose value is needed at the given time. */

@@ -33,6 +33,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ArchiveSpec;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSource;
@@ -64,6 +65,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -103,18 +105,29 @@ public final class EngineType
         return new Resource(hostAddress.as(KIND), EngineSpecReader.read(engineBody), dependencies, range.toString());
     }
 
+    /** The earlier values are only on the host, because they may hold credentials. */
+    @Override
+    public List<String> notes(Change.Update update) {
+        Set<String> kept = OriginalSettings.settingsOf(update.after()).keySet();
+        boolean removesSetting =
+                OriginalSettings.settingsOf(update.before()).keySet().stream().anyMatch(name -> !kept.contains(name));
+        return removesSetting && !(update.after().get(EngineSpec.OPTIONS) instanceof Value.Later)
+                ? List.of("a removed setting gets back the value that daemon.json had before skep set it, if any")
+                : List.of();
+    }
+
     /**
      * Returns the engine with a dependency on the certificate authority, or unchanged if it has no TLS certificate.
      *
      * @param rotation a value whose change reissues every engine's certificate; empty if none is set
      */
-    public static Resource withCertificateAuthority(Resource engine, Optional<String> rotation) {
+    public static Resource withCertificateAuthority(Resource engine, Optional<Value> rotation) {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)) {
             return engine;
         }
         TreeSet<Address> dependsOn = new TreeSet<>(engine.dependencies());
         dependsOn.add(CertificateAuthority.ADDRESS);
-        Entries rotatedTls = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, Values.text(rotation.get()));
+        Entries rotatedTls = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, rotation.get());
         return new Resource(
                 engine.address(), engine.spec().with(EngineSpec.TLS, rotatedTls), dependsOn, engine.location());
     }

@@ -118,10 +118,6 @@ public final class SettingBlock implements BlockType {
         }
         spec = kind.normalize(spec);
         SettingControls fields = SettingControls.of(spec);
-        if (!SelectedHosts.usesSelf(spec.get("reboot"))) {
-            // The hosts' engines carry out the reboot, and learn of it before anything is planned.
-            fields.reboot().require();
-        }
         if (!SelectedHosts.usesSelf(spec.get("absent"))) {
             Presence.READER.read(spec).absent().require();
         }

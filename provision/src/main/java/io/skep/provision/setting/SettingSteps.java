@@ -120,7 +120,7 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         Address host = OnHostType.hostOf(address, spec);
         SettingControls controls = SettingControls.of(spec);
         boolean hasEngine = context.desiredAddresses(Kinds.ENGINE).contains(host.engine());
-        boolean reboots = controls.reboot().require().orElse(false)
+        boolean reboots = controls.reboot().is(true)
                 && context.desiredAddresses(Kinds.HOST).contains(host);
         List<String> markers = reboots
                 ? List.of(RestartForSettings.REBOOT)

@@ -1,5 +1,6 @@
 package io.skep.provision.setting;
 
+import io.skep.plans.core.config.EvaluationStatus.Awaits;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +10,8 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.facts.TopologyFacts;
@@ -21,6 +24,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -87,6 +91,9 @@ public final class SettingsOrder implements OrderRule {
                                 context.describe(each.step().address())
                                         + " waits for something that comes after the engine on " + host.label() + ".")
                         .withHint("Apply the changes in two steps, or remove the dependency."))));
+        byHost.values().stream()
+                .flatMap(List::stream)
+                .forEach(each -> unknownReboot(context, each).ifPresent(warnings::add));
         for (boolean before : List.of(false, true)) {
             byHost.values().stream()
                     .flatMap(settings -> settings.reversed().stream())
@@ -110,6 +117,20 @@ public final class SettingsOrder implements OrderRule {
                 .values()
                 .forEach(block -> roll(graph, context, block));
         return warnings;
+    }
+
+    /** Warns if a reboot depends on the setting's own host, which evaluation cannot tell where it is written with {@code self}. */
+    private static Optional<Diagnostic> unknownReboot(PlanContext context, Placed setting) {
+        Value reboot = setting.step().spec().get("reboot");
+        Awaits awaits = Awaits.of(List.of(reboot));
+        if (!awaits.resources().contains(setting.step().target().toString())) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                        "Value not known until apply",
+                        "\"reboot\" of " + context.describe(setting.step().address()) + " depends on "
+                                + OpaqueValues.describeUnknown(reboot) + ".")
+                .withHint("This plan does not reboot the host. " + awaits.hint()));
     }
 
     /** Sorts and chains one host's settings: removals in reverse, and then the others. A dependency moves forward. */

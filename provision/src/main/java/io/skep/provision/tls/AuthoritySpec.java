@@ -17,12 +17,12 @@ import java.util.Optional;
 
 /** The spec of the CA resource, and the attribute names that it shares with client and engine specs. */
 record AuthoritySpec(
-        KeyType keyType,
+        @Default("ec") MaybeKnown<KeyType> keyType,
         @Default("87600h") MaybeKnown<Duration> valid,
         MaybeKnown<Duration> overlap,
         Optional<CustomCa> ca,
-        String rotation,
-        Optional<String> servers) {
+        @Default("") MaybeKnown<String> rotation,
+        Value servers) {
 
     static final String KEY_TYPE = "key_type";
     static final String VALID = "valid";

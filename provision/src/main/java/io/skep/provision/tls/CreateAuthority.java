@@ -48,7 +48,12 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
     }
 
     private static CertificateAuthority createFirst(ApplyContext context, AuthoritySpec desired) {
-        return new CertificateAuthority(createRoot(context, desired), List.of(), context.now(), desired.rotation(), "");
+        return new CertificateAuthority(
+                createRoot(context, desired),
+                List.of(),
+                context.now(),
+                desired.rotation().get(),
+                "");
     }
 
     private static CertificateAuthority update(
@@ -58,7 +63,10 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
             context.progress("rotating the certificate authority"
                     + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
             return existing.rotateTo(
-                    createRoot(context, desired), !overlap.isZero(), context.now(), desired.rotation());
+                    createRoot(context, desired),
+                    !overlap.isZero(),
+                    context.now(),
+                    desired.rotation().get());
         }
         CertificateAuthority current =
                 desired.ca().isPresent() && !existing.root().canSign()
@@ -79,8 +87,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                     .matchesPem(desired.ca().get().certificate().known().orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
-        return !desired.rotation().equals(existing.rotation())
-                || !desired.keyType().configName().equals(type)
+        return !desired.rotation().get().equals(existing.rotation())
+                || !desired.keyType().get().configName().equals(type)
                 || Validity.renewalReason(existing.root().certificate(), context.now())
                         .isPresent();
     }
@@ -92,7 +100,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                 : new CertificateIssuer(new SecureRandom(), context.now())
                         .createCa(
                                 context.ownership().topology(),
-                                desired.keyType(),
+                                desired.keyType().get(),
                                 desired.valid().get());
     }
 

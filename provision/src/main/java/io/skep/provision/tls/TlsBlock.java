@@ -7,6 +7,8 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -43,15 +45,19 @@ public final class TlsBlock implements BlockType {
                     "The CA's private key, in PEM and without a passphrase. Must be sensitive."));
 
     private static final Schema ROTATE_SCHEMA = Schema.of(
-            optional("ca", new Type.Text(), "Change this value to replace the CA."),
-            optional("servers", new Type.Text(), "Change this value to replace every engine's key and certificate."),
-            optional(CLIENTS, new Type.Text(), "Change this value to replace every client's key and certificate."));
+            optional("ca", new Type.Text(), "Change this value to replace the CA.")
+                    .neededToPlan(),
+            optional("servers", new Type.Text(), "Change this value to replace every engine's key and certificate.")
+                    .neededToPlan(),
+            optional(CLIENTS, new Type.Text(), "Change this value to replace every client's key and certificate.")
+                    .neededToPlan());
 
     private static final Schema SCHEMA = Schema.of(
                     optional(
-                            AuthoritySpec.KEY_TYPE,
-                            new Type.OneOf(KeyType.CONFIG_NAMES),
-                            "The key type of the CA and the clients. Default: \"ec\"."),
+                                    AuthoritySpec.KEY_TYPE,
+                                    new Type.OneOf(KeyType.CONFIG_NAMES),
+                                    "The key type of the CA and the clients. Default: \"ec\".")
+                            .assumedIfUnknown(),
                     optional(
                             AuthoritySpec.VALID,
                             new Type.Duration(),
@@ -61,13 +67,15 @@ public final class TlsBlock implements BlockType {
                             new Type.Duration(),
                             "How long the previous CA stays trusted after a rotation. Default: \"0s\"."),
                     optional(
-                            CLIENTS,
-                            new Type.ListOf(new Type.Text(), false),
-                            "The names of the client certificates to issue. Default: [\"admin\"]."),
+                                    CLIENTS,
+                                    new Type.ListOf(new Type.Text(), false),
+                                    "The names of the client certificates to issue. Default: [\"admin\"].")
+                            .assumedIfUnknown(),
                     optional(
-                            CLIENTS_VALID,
-                            new Type.Duration(),
-                            "The validity period of client certificates. Default: \"8760h\"."))
+                                    CLIENTS_VALID,
+                                    new Type.Duration(),
+                                    "The validity period of client certificates. Default: \"8760h\".")
+                            .neededToPlan())
             .withBlock(AuthoritySpec.CA, false, false, CA_SCHEMA)
             .withBlock(ROTATE, false, false, ROTATE_SCHEMA);
 
@@ -75,16 +83,20 @@ public final class TlsBlock implements BlockType {
 
     /** The block's body. A {@link Value} goes into a spec as it is, so that it stays sensitive or unknown. */
     private record Body(
-            KeyType keyType,
+            MaybeKnown<KeyType> keyType,
             Value valid,
             Value overlap,
             Value ca,
             Value clients,
-            @Named(CLIENTS) List<String> clientNames,
-            Optional<String> clientsValid,
-            Rotate rotate) {}
+            @Named(CLIENTS) PartlyKnown<List<String>> clientNames,
+            MaybeKnown<String> clientsValid,
+            Rotate rotate) {
+        Value keyTypeName() {
+            return Values.text(keyType.known().orElse(KeyType.EC).configName());
+        }
+    }
 
-    private record Rotate(Optional<String> ca, Optional<String> servers, Optional<String> clients) {}
+    private record Rotate(MaybeKnown<String> ca, MaybeKnown<String> servers, MaybeKnown<String> clients) {}
 
     @Override
     public String name() {
@@ -114,7 +126,7 @@ public final class TlsBlock implements BlockType {
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
 
-        READER.read(block.body()).clientNames().stream()
+        READER.read(block.body()).clientNames().known().stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
                 .forEach(name -> block.diagnostics()
                         .error(
@@ -138,9 +150,11 @@ public final class TlsBlock implements BlockType {
         TreeSet<Address> clientDependencies = new TreeSet<>(dependencies);
         clientDependencies.add(CertificateAuthority.ADDRESS);
         Body block = READER.read(body);
-        List<String> clients = block.clients() instanceof Nothing ? List.of(DEFAULT_CLIENT) : block.clientNames();
+        List<String> clients = block.clients() instanceof Nothing
+                ? List.of(DEFAULT_CLIENT)
+                : block.clientNames().known();
         Entries spec = Entries.NONE
-                .with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName()))
+                .with(AuthoritySpec.KEY_TYPE, block.keyTypeName())
                 .with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID))
                 .with(AuthoritySpec.VALID, text(block.clientsValid()))
                 .with(AuthoritySpec.ROTATION, text(block.rotate().clients()));
@@ -154,9 +168,10 @@ public final class TlsBlock implements BlockType {
      * Returns the value of {@code rotate.servers}, if it is set. Changing that value replaces every engine's
      * certificate.
      */
-    public static Optional<String> serversRotation(SortedMap<Address, Resource> resources) {
+    public static Optional<Value> serversRotation(SortedMap<Address, Resource> resources) {
         return Optional.ofNullable(resources.get(CertificateAuthority.ADDRESS))
-                .flatMap(authority -> AuthoritySpec.of(authority.spec()).servers());
+                .map(authority -> AuthoritySpec.of(authority.spec()).servers())
+                .filter(servers -> !(servers instanceof Nothing));
     }
 
     /** Builds the CA's spec from the block's body. */
@@ -168,13 +183,18 @@ public final class TlsBlock implements BlockType {
                 .with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
         return block.ca() instanceof Entries
                 ? spec.with(AuthoritySpec.CA, block.ca())
-                : spec.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName()))
+                : spec.with(AuthoritySpec.KEY_TYPE, block.keyTypeName())
                         .with(AuthoritySpec.ROTATION, text(block.rotate().ca()))
                         .with(AuthoritySpec.VALID, block.valid());
     }
 
-    private static Value text(Optional<String> text) {
-        return text.<Value>map(Values::text).orElse(Value.NOTHING);
+    /** An unknown text goes into the spec as it is, for the planner or apply to resolve. */
+    private static Value text(MaybeKnown<String> text) {
+        return switch (text) {
+            case MaybeKnown.Known<String>(String value) -> Values.text(value);
+            case MaybeKnown.Unset<String> _ -> Value.NOTHING;
+            case MaybeKnown.Unknown<String>(var fields) -> fields.getFirst().value();
+        };
     }
 
     private static void validateCustomCa(EvaluatedBlock block) {

@@ -35,7 +35,8 @@ public record NodeSpec(
 
     /** The schema of a host's {@code swarm} block. */
     public static final Schema SCHEMA = Schema.of(
-            required("role", new Type.OneOf(List.of(MANAGER, WORKER)), "The node's role in the swarm."),
+            required("role", new Type.OneOf(List.of(MANAGER, WORKER)), "The node's role in the swarm.")
+                    .assumedIfUnknown(),
             defaulted(
                     "labels",
                     new Type.MapOf(new Type.Text(), true),
@@ -56,7 +57,8 @@ public record NodeSpec(
                             new Type.Text(),
                             "A manager's listen address, in the format of advertise_addr plus a port, such as eth1:2377.")
                     .replacing(),
-            optional("exclusive", new Type.Bool(), "Whether to remove node labels that the topology does not set."),
+            optional("exclusive", new Type.Bool(), "Whether to remove node labels that the topology does not set.")
+                    .assumedIfUnknown(),
             optional(
                             "data_path_addr",
                             new Type.Text(),
@@ -64,15 +66,6 @@ public record NodeSpec(
                     .replacing());
 
     private static final SpecReader<NodeSpec> READER = SpecReader.of(NodeSpec.class, SCHEMA);
-
-    /** The fields of a block that decide which steps there are, so that they must be known. */
-    public record DecidingFields(String role, boolean exclusive) {
-        private static final SpecReader<DecidingFields> READER = SpecReader.of(DecidingFields.class, SCHEMA);
-
-        public static DecidingFields of(Entries block) {
-            return READER.read(block);
-        }
-    }
 
     public static NodeSpec of(Entries spec) {
         return READER.read(spec);

@@ -146,7 +146,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     public static Resource resource(Address host, Entries body, String location) {
         TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.engine(), Cluster.ADDRESS));
         Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
-        if (NodeSpec.DecidingFields.of(body).exclusive()) {
+        if (NodeSpec.of(body).exclusive().is(true)) {
             spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
         return new Resource(host.node(), spec, dependencies, location);

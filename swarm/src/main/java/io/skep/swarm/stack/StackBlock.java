@@ -75,19 +75,21 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                     Entries.NONE,
                     "Variables for interpolation. They take precedence over the environment and .env."),
             Attribute.defaulted(
-                    "profiles",
-                    new Type.ListOf(TEXT, false),
-                    Values.texts(List.of()),
-                    "The Compose profiles to enable."),
+                            "profiles",
+                            new Type.ListOf(TEXT, false),
+                            Values.texts(List.of()),
+                            "The Compose profiles to enable.")
+                    .assumedIfUnknown(),
             Attribute.defaulted(
                     "strict",
                     new Type.Bool(),
                     Values.bool(false),
                     "Whether Compose features that a swarm does not support are errors instead of warnings."),
             Attribute.optional(
-                    "build",
-                    new Type.Bool(),
-                    "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes."),
+                            "build",
+                            new Type.Bool(),
+                            "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes.")
+                    .assumedIfUnknown(),
             Attribute.optional(
                             "build_host",
                             new Type.Reference(Kinds.HOST),
@@ -286,7 +288,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
         }
         UnsupportedKeys unsupportedKeys = new UnsupportedKeys(spec.strict().is(true), block.diagnostics());
         StackModel stack = new StackModel(
-                withActiveProfiles(model, spec.profiles()), names(block), variables, reader, unsupportedKeys);
+                withActiveProfiles(model, spec.profiles().known()), names(block), variables, reader, unsupportedKeys);
         return new StackConverter(stack, block, spec, FilePaths.directoryOf(paths.getFirst())).convert();
     }
 

@@ -95,34 +95,85 @@ class UnknownIsNotUnsetTest {
 
     @Test
     void a_field_that_a_block_reads_is_refused_at_its_line_until_its_source_is_applied() throws IOException {
-        write("tls { clients = [\"at-${host.w.address}\"] }");
+        write("user \"ops\" { absent = length(host.w.address) == 0 }");
 
         assertThat(project.run(1, "plan"))
-                .contains("skep needs \"clients\" of tls", "main.hcl", "-target=host.w")
+                .contains("\"absent\"", "main.hcl", "-target=host.w")
                 .doesNotContain("bug");
         project.apply("-target=host.w");
         project.apply();
-        assertThat(project.run(0, "state", "list")).contains("at-");
     }
 
     @Test
-    void a_reboot_that_depends_on_an_output_is_carried_out_once_that_is_known() throws IOException {
-        write("""
-            file "conf" {
-              path    = "/etc/app.conf"
-              content = ""
-              reboot  = length(host.w.address) > 0
-            }
-            """);
+    void the_fields_that_a_release_applied_while_a_host_was_unknown_still_apply() throws IOException {
+        project.write("compose.yaml", "services: { web: { image: 'web:1' } }");
+        write("role = \"manager\"", """
+                locals { zero = length(host.w.address) * 0 }
+                host "x" {
+                  driver "simulated" {}
+                  engine {
+                    tls { listen = "0.0.0.0:2376" }
+                  }
+                  swarm {
+                    role      = ["worker"][local.zero]
+                    exclusive = [false][local.zero]
+                  }
+                }
+                tls {
+                  key_type      = ["ec"][local.zero]
+                  clients       = ["admin", ["admin"][local.zero]]
+                  clients_valid = ["100h"][local.zero]
+                  rotate {
+                    ca      = host.w.id
+                    servers = host.w.id
+                    clients = host.w.id
+                  }
+                }
+                hook "balancer" {
+                  on     = [["before_drain"][local.zero]]
+                  hosts  = [["host.x"][local.zero]]
+                  remote = ["true"]
+                }
+                file "conf" {
+                  path    = "/etc/app.conf"
+                  content = ""
+                  reboot  = [false][local.zero]
+                }
+                stack "shop" {
+                  compose  = "compose.yaml"
+                  profiles = [[]][local.zero]
+                  build    = [false][local.zero]
+                }
+                """);
 
-        assertThat(project.run(1, "plan")).contains("-target=host.w");
-        project.apply("-target=host.w");
+        assertThat(project.apply()).contains("\"swarm.role\" of", "\"profiles\" of", "-target=host.w");
+        assertThat(project.run(0, "plan")).contains("No changes").doesNotContain("Warning");
+    }
+
+    @Test
+    void a_field_keeps_its_previous_value_while_the_host_that_it_depends_on_is_replaced() throws IOException {
+        write("role = \"manager\"", """
+                host "x" {
+                  driver "simulated" {}
+                }
+                tls { clients = ["at-${host.x.address}"] }
+                hook "balancer" {
+                  on     = ["before_drain"]
+                  run_on = [host.x][length(host.x.address) * 0]
+                  remote = ["true"]
+                }
+                """);
+
+        assertThat(project.apply()).contains("skep needs \"clients\" of tls", "main.hcl", "-target=host.x");
         project.apply();
-        project.assertNoChanges();
+        assertThat(project.run(0, "state", "list")).contains("at-");
+        assertThat(project.run(0, "plan", "-replace=host.x"))
+                .contains("assumes its previous value")
+                .doesNotContain("will be destroyed");
     }
 
     @Test
-    void a_field_that_only_the_planner_reads_is_refused_with_its_resource() throws IOException {
+    void a_reboot_that_depends_on_a_new_host_through_self_gets_a_warning() throws IOException {
         write("""
             file "conf" {
               path    = "/etc/app.conf"
@@ -131,11 +182,9 @@ class UnknownIsNotUnsetTest {
             }
             """);
 
-        assertThat(project.run(1, "plan"))
-                .contains("skep needs \"reboot\" of file.conf[\"w\"] (main.hcl:", "-target=host.w")
-                .doesNotContain("bug");
+        assertThat(project.run(0, "plan")).contains("does not reboot the host", "-target=host.w");
         project.apply("-target=host.w");
-        project.run(0, "plan");
+        assertThat(project.run(0, "plan")).doesNotContain("does not reboot the host");
     }
 
     @Test

@@ -52,7 +52,7 @@ class EnginePreflightTest extends FleetFixture {
                     28.5  | options = { max-concurent-downloads = 5 }   | Change it to "max-concurrent-downloads"
                     27.5  | options = { log-level = "loud" }            | invalid logging level: loud
                     27.5  | log_opts = { max-size = "ten" }             | invalid size: 'ten'
-                    27.5  | data_root = "/data"                         | stores its swarm membership
+                    27.5  | options = { userns-remap = "default" }      | stores its swarm membership
                     28.5  | source = "none"                             | prevents skep from installing
                     """)
     void a_change_that_must_fail_is_refused(String version, String setting, String reason) throws IOException {
@@ -62,6 +62,16 @@ class EnginePreflightTest extends FleetFixture {
 
         writeTopology("27.5", "");
         assertNoChanges();
+    }
+
+    @Test
+    void a_new_data_root_for_a_node_is_refused_by_the_plan() throws IOException {
+        writeTopology("27.5", "data_root = \"/data\"");
+
+        RunResult plan = skep.run("plan");
+
+        assertThat(plan.exit()).isEqualTo(8);
+        assertThat(plan.err()).containsIgnoringWhitespaces("cp -a /var/lib/docker/. /data/");
     }
 
     @Test

@@ -29,10 +29,10 @@ class EveryFieldUnknownTest {
 
     /** The fields that a plan needs. Refusing another breaks the topologies that compute it. */
     private static final String NEEDED_TO_PLAN = """
-            \\w+\\.(hosts|reboot|absent) | unit\\.masked | line\\.content | hook\\.(on|run_on) | node\\.(role|exclusive)
-            | (host\\.)?engine\\.(hardening|prune\\.\\w+) | tls\\.(key_type|clients|clients_valid|rotate\\.\\w+)
+            \\w+\\.absent | (?!hook\\.)\\w+\\.hosts | unit\\.masked | line\\.content
+            | (host\\.)?engine\\.(hardening|prune\\.\\w+)
             | (config_)?network\\.ipv6 | service\\.(schedule|time_zone) | image\\.(context|dockerfile|platform|preload)
-            | stack\\.(build|compose|environment|name|profiles)
+            | stack\\.(compose|environment|name)
             | volume\\.(host|name|backup\\.(command|drill\\.\\w+|keep|schedule|service|stop|time_zone))
             """;
 
@@ -56,9 +56,12 @@ class EveryFieldUnknownTest {
         assertThat(faults).isEmpty();
         Pattern needed = Pattern.compile(NEEDED_TO_PLAN, Pattern.COMMENTS);
         assertThat(refused).filteredOn(needed.asMatchPredicate().negate()).isEmpty();
-        assertThat(refused).contains("node.role", "tls.clients", "hook.on", "service.schedule");
+        assertThat(refused).contains("command.hosts", "service.schedule");
         assertThat(planned)
                 .contains(
+                        "node.role",
+                        "tls.clients",
+                        "hook.on",
                         "service.env",
                         "service.replicas",
                         "service.port.published",

@@ -68,6 +68,18 @@ class ExistingEngineTest extends FleetFixture {
     }
 
     @Test
+    void the_plan_says_that_a_removed_setting_gets_its_earlier_value_back() throws IOException {
+        String note = "gets back the value that daemon.json had";
+        createHostWithExistingConfig("engine {}");
+        writeHost("engine { options = { mtu = 1300 } }");
+        assertThat(output(0, "apply", "-auto-approve")).doesNotContain(note);
+
+        writeHost("engine {}");
+
+        assertThat(output(0, "plan")).contains(note);
+    }
+
+    @Test
     void reads_an_existing_daemon_json_even_if_no_engine_is_installed() throws IOException {
         createHostWithExistingConfig("");
         writeHost("engine { insecure_registries = [\"new:5000\"] }");

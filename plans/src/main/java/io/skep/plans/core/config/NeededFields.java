@@ -11,6 +11,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reports the unknown fields of a block that a plan needs: those that its schema marks, and those that its type reads into a
@@ -23,32 +24,51 @@ public final class NeededFields {
         this.block = block;
     }
 
-    /** Returns the resources of a block, or none if its type needed an unknown value to make them. */
-    public static List<Resource> resources(BlockType type, EvaluatedBlock block) {
+    /** Reports the fields that the block's schema marks. */
+    public static void checkMarked(BlockType type, EvaluatedBlock block) {
         NeededFields fields = new NeededFields(block);
         if (!type.isFromProvider() && OpaqueValues.containsUnknown(block.body())) {
             fields.attributePaths().forEach(path -> fields.check(path, needOf(type.schema(), path)));
         }
+    }
+
+    /** Returns the resources of a block, or none if its type needed an unknown value to make them. */
+    public static List<Resource> resources(BlockType type, EvaluatedBlock block) {
         try {
             return SensitiveAttributes.resources(type, block);
         } catch (UnknownFieldException failure) {
-            failure.fields().forEach(fields::refuse);
+            failure.fields().forEach(new NeededFields(block)::refuse);
             return List.of();
         }
     }
 
-    /** Reports a field that waits for a provider's value. */
+    /** Reports a field that waits for a provider's value, or whose value the plan has to assume. */
     void check(String path, Attribute.Need need) {
-        Value value = block.valueAt(path);
-        if (need == Attribute.Need.AT_APPLY
-                || OpaqueValues.origins(List.of(value)).stream().noneMatch(Value.Origin::isFromProvider)) {
+        if (need == Attribute.Need.AT_APPLY) {
             return;
         }
+        Value value = block.valueAt(path);
+        Set<Value.Origin> origins = OpaqueValues.origins(List.of(value));
         Awaits awaits = Awaits.of(List.of(value));
-        Diagnostic error = error(path, value);
-        Diagnostic warning = error.asWarning()
-                .withHint("The steps and checks of this plan do not take it into account. " + awaits.hint());
-        block.diagnostics().add((need == Attribute.Need.TO_PLAN ? error : warning).with(awaits));
+        if (origins.stream().anyMatch(Value.Origin::isFromProvider)) {
+            Diagnostic error = error(path, value);
+            Diagnostic warning = error.asWarning()
+                    .withHint("The steps and checks of this plan do not take it into account. " + awaits.hint());
+            block.diagnostics().add((need == Attribute.Need.PREFERABLY_TO_PLAN ? warning : error).with(awaits));
+        } else if (need == Attribute.Need.TO_PLAN_OR_ASSUMED
+                && !origins.isEmpty()
+                && origins.stream().noneMatch(NeededFields::isPlaceholder)) {
+            block.diagnostics()
+                    .add(error(path, value)
+                            .asWarning()
+                            .withHint("This plan assumes its previous value, or none if it has none. " + awaits.hint())
+                            .with(awaits));
+        }
+    }
+
+    /** A setting's {@code self} stands for each of its hosts, under a name that no resource can have. */
+    private static boolean isPlaceholder(Value.Origin origin) {
+        return origin.resource().endsWith("~");
     }
 
     private void refuse(UnknownField field) {

@@ -151,6 +151,11 @@ public final class Capabilities {
             return false;
         }
 
+        /** Returns what an update does that its differences do not show, as clauses for the plan. They must hold no values. */
+        default List<String> notes(Change.Update update) {
+            return List.of();
+        }
+
         /** Returns whether an object that exists but is not in the state is planned as an update, which shows its differences. */
         default boolean updatesExisting() {
             return false;

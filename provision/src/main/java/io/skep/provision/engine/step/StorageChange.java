@@ -65,12 +65,31 @@ public final class StorageChange {
     private void checkUnused() {
         boolean swarmMember = !running.swarmState().equals("inactive");
         if (swarmMember || running.containers() > 0) {
+            String removal = swarmMember ? "Remove the host from the swarm first" : "Remove its containers first";
             throw new UserError(host.name() + ": the engine stores "
                     + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
                     + running.storageDriver()
                     + "). Changing data_root, storage_driver or userns-remap would lose that data. "
-                    + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
+                    + (changesDataRoot() && !changesRemapping()
+                            ? howToMove(
+                                    withoutRemapping(running.dataRoot()),
+                                    after.path(DATA_ROOT).asString("/var/lib/docker"))
+                            : removal));
         }
+    }
+
+    /** Returns how to move all of an engine's data, which a swarm's only manager survives too. */
+    public static String howToMove(String from, String to) {
+        return "To move the data, run `systemctl stop docker.socket docker` on the host, which stops its containers, and `"
+                + Command.quoteAll(List.of("mkdir", "-p", to)) + " && "
+                + Command.quoteAll(List.of("cp", "-a", from + "/.", to + "/")) + "`. Set \"" + DATA_ROOT
+                + "\" in /etc/docker/daemon.json to the new directory, run `systemctl start docker`, and apply again."
+                + " In a swarm, move one node at a time, after `skep drain` if others can take its tasks";
+    }
+
+    /** Returns the configured data root of an engine that reports this one. */
+    public static String withoutRemapping(String dataRoot) {
+        return REMAPPED_ROOT.matcher(dataRoot).replaceFirst("$1");
     }
 
     /** Volumes do not depend on the storage driver or the image store. */
@@ -121,8 +140,7 @@ public final class StorageChange {
     }
 
     private boolean changesDataRoot() {
-        String inUse =
-                isRemapped(before) ? REMAPPED_ROOT.matcher(running.dataRoot()).replaceFirst("$1") : running.dataRoot();
+        String inUse = isRemapped(before) ? withoutRemapping(running.dataRoot()) : running.dataRoot();
         return differs(DATA_ROOT, inUse) || (before.has(DATA_ROOT) && !after.has(DATA_ROOT));
     }
 

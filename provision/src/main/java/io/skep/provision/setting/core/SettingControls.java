@@ -71,7 +71,7 @@ public record SettingControls(
                                 "reboot",
                                 FLAG,
                                 "Whether to reboot after a change, with the node drained first. Default: false.")
-                        .neededToPlan());
+                        .assumedIfUnknown());
     }
 
     /** Returns a unit's full name. */

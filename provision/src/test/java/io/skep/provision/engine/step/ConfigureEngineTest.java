@@ -207,7 +207,7 @@ class ConfigureEngineTest {
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
                         "alpha: the engine stores its swarm membership in /var/lib/docker",
-                        "Remove the host from the swarm");
+                        "cp -a /var/lib/docker/. /opt/docker/");
         assertThat(engine.host.changes()).isEmpty();
     }
 

@@ -149,7 +149,7 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
     }
 
     private boolean isBuilt(Mapping service) {
-        return spec.build() && service.has("build");
+        return spec.build().is(true) && service.has("build");
     }
 
     /** Returns the image that skep builds for a service, or for another service with the same {@code image}. */

@@ -1,6 +1,7 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import java.util.List;
@@ -10,9 +11,9 @@ public record StackSpec(
         Value name,
         Value compose,
         Value environment,
-        List<String> profiles,
+        PartlyKnown<List<String>> profiles,
         MaybeKnown<Boolean> strict,
-        boolean build,
+        MaybeKnown<Boolean> build,
         Value buildHost,
         Value buildPreload,
         @Named("wait") Value progressTimeout) {}

@@ -6,8 +6,10 @@ import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.cli.view.diff.DifferenceTree;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -26,7 +28,7 @@ import java.util.regex.Pattern;
 record ChangeDescription(String symbol, String action, List<String> notes, Optional<List<DiffRow>> rows) {
 
     /** Describes a planned change. */
-    static ChangeDescription planned(Change change, PlanMetadata metadata, AnsiStyle style) {
+    static ChangeDescription planned(Change change, ResourceTypes types, PlanMetadata metadata, AnsiStyle style) {
         String action = switch (change) {
             case Change.NoOp _ -> "will be imported";
             case Change.Create create -> create.isRead() ? "will be read during apply" : "will be created";
@@ -38,7 +40,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.Forget _ -> "will be removed from the state, but will not be destroyed";
         };
         String reason = switch (change) {
-            case Change.NoOp _, Change.Update _ -> "";
+            case Change.NoOp _ -> "";
+            case Change.Update update ->
+                update.differences().isEmpty() ? reasonWithoutDifferences(update, types, metadata) : "";
             case Change.Create create -> JsonFragments.reason(create);
             case Change.Replace replace ->
                 switch (replace.cause()) {
@@ -49,6 +53,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.Forget forget -> forget.reason();
         };
         List<String> notes = because(reason);
+        if (change instanceof Change.Update update) {
+            notes.addAll(Diffing.of(types.of(update.address())).notes(update));
+        }
         if (change instanceof Change.NoOp || change instanceof Change.Update || change instanceof Change.Replace) {
             Address previousAddress = metadata.moves().get(change.address());
             if (previousAddress != null) {
@@ -60,6 +67,16 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             }
         }
         return new ChangeDescription(change.symbol(), action, notes, rows(change));
+    }
+
+    /** The planner repeats a change that failed or was interrupted, whatever the resource looks like now. */
+    private static String reasonWithoutDifferences(Change.Update update, ResourceTypes types, PlanMetadata metadata) {
+        if (metadata.moves().containsKey(update.address())) {
+            return "";
+        }
+        return Diffing.of(types.of(update.address())).updatesExisting()
+                ? "skep takes it over, or its last change did not succeed"
+                : "its last change did not succeed; this checks that it works again";
     }
 
     /** Describes a change that was made outside of skep. */

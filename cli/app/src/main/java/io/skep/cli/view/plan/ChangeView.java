@@ -40,7 +40,7 @@ final class ChangeView {
 
     /** Renders planned changes. */
     List<ChangeBlock> planned(List<Change> changes) {
-        return render(changes, change -> ChangeDescription.planned(change, metadata, style));
+        return render(changes, change -> ChangeDescription.planned(change, types, metadata, style));
     }
 
     /** Renders changes that were made outside of skep. */

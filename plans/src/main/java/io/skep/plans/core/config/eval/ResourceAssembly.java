@@ -17,6 +17,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
@@ -251,12 +252,22 @@ final class ResourceAssembly {
         }
     }
 
-    private Entries planned(BlockType type, EvaluatedBlock block) {
+    /**
+     * Returns a block's values as far as the plan knows them.
+     *
+     * @param assumes whether to take the state's values where the plan knows less, for the fields that allow it
+     */
+    private Entries planned(BlockType type, EvaluatedBlock block, boolean assumes) {
         TreeMap<String, Value> values = new TreeMap<>(block.body().entries());
         try {
             values.replaceAll((name, value) -> type.keepsReferences(name)
                     ? value
-                    : planned(type.schema(), name, value, block.sourceRanges().getOrDefault(name, block.range())));
+                    : planned(
+                            type.schema(),
+                            name,
+                            value,
+                            block.sourceRanges().getOrDefault(name, block.range()),
+                            assumes));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             throw new Unresolved();
@@ -265,17 +276,21 @@ final class ResourceAssembly {
     }
 
     /** An unknown value may turn out to be a reference to a block, which only its conversion makes a name. */
-    private Value planned(Schema schema, String name, Value value, SourceRange range) {
+    private Value planned(Schema schema, String name, Value value, SourceRange range, boolean assumes) {
         Optional<Nested> nested =
                 schema.block(name).filter(block -> block.labelled().isEmpty());
         if (nested.isPresent() && value instanceof Entries(var entries)) {
             TreeMap<String, Value> fields = new TreeMap<>(entries);
-            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range));
+            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range, assumes));
             return Entries.NONE.updatedWith(new Entries(fields));
         } else if (nested.isPresent()) {
-            return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range));
+            return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range, assumes));
         }
-        Value known = evaluation.planned(value, range);
+        boolean isAssumed = assumes
+                && schema.attribute(name)
+                        .filter(attribute -> attribute.need() == Attribute.Need.TO_PLAN_OR_ASSUMED)
+                        .isPresent();
+        Value known = isAssumed ? evaluation.plannedOrStored(value, range) : evaluation.planned(value, range);
         Diagnostics problems = new Diagnostics();
         return schema.attribute(name)
                 .filter(_ -> !known.equals(value) && !(known instanceof Value.Nothing || known instanceof Value.Later))
@@ -294,9 +309,13 @@ final class ResourceAssembly {
                 range,
                 new Diagnostics(),
                 files);
+        NeededFields.checkMarked(block.type(), evaluated);
         List<Resource> produced = NeededFields.resources(block.type(), evaluated);
         if (!block.type().isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
-            evaluated = evaluated.withBody(planned(block.type(), evaluated)).withDiagnostics(new Diagnostics());
+            EvaluatedBlock known =
+                    evaluated.withBody(planned(block.type(), evaluated, false)).withDiagnostics(new Diagnostics());
+            NeededFields.checkMarked(block.type(), known);
+            evaluated = known.withBody(planned(block.type(), evaluated, true));
             produced = NeededFields.resources(block.type(), evaluated);
             awaitIfUnknown(evaluated);
         }

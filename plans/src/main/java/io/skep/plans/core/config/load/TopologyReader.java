@@ -251,20 +251,17 @@ public final class TopologyReader {
         }
         Evaluations evaluations = evaluations(directory, declarations, variableValues, modules, savedSources);
         unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());
-        Topology first = evaluate(evaluations, sources, Optional.empty(), diagnostics);
+        Topology first = evaluate(evaluations, sources, new PlannedValues(Optional.empty()), diagnostics);
         shownCount = diagnostics.list().size();
         return Optional.of(first).filter(_ -> !diagnostics.hasErrors());
     }
 
     private Topology evaluate(
-            Evaluations evaluations,
-            List<SourceFile> sources,
-            Optional<UnaryOperator<Value>> values,
-            Diagnostics found) {
-        TopologyEvaluation evaluation = evaluations.create(new PlannedValues(values), found);
+            Evaluations evaluations, List<SourceFile> sources, PlannedValues values, Diagnostics found) {
+        TopologyEvaluation evaluation = evaluations.create(values, found);
         Topology topology = evaluation.evaluate(sources, others -> {
             Diagnostics later = new Diagnostics();
-            Topology again = evaluate(evaluations, sources, Optional.of(others), later);
+            Topology again = evaluate(evaluations, sources, values.next(others), later);
             // A module is parsed once, by the first evaluation that reaches it.
             diagnostics.list().stream().skip(shownCount).forEach(later::add);
             return again.with(again.evaluation().withDiagnostics(later.list()));

@@ -72,6 +72,16 @@ public final class EvaluationState {
         return known;
     }
 
+    /** Like {@link #planned}, but falls back to what the state gives for a value that the plan does not wholly know. */
+    public Value plannedOrStored(Value value, SourceRange range) {
+        Value known = planned(value, range);
+        return refersToResource(known)
+                ? planned.stored(value)
+                        .filter(stored -> !refersToResource(stored))
+                        .orElse(known)
+                : known;
+    }
+
     /** Like {@link #planned}, for a use that can do without. */
     public Value plannedSoFar(Value value, SourceRange range) {
         if (!refersToResource(value)) {

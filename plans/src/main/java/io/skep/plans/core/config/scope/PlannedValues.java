@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 /** Answers what one evaluation asks about the values of resources, and remembers the answers. */
 public final class PlannedValues {
     private final Optional<UnaryOperator<Value>> values;
+    private final Optional<UnaryOperator<Value>> storedValues;
     private final IdentityHashMap<Value, Answer> answers = new IdentityHashMap<>();
 
     /** What a value turned out to be, or why its expression failed. */
@@ -16,7 +17,25 @@ public final class PlannedValues {
 
     /** Takes the function that resolves a value as far as the plan so far does. The first evaluation has none. */
     public PlannedValues(Optional<UnaryOperator<Value>> values) {
+        this(values, values);
+    }
+
+    private PlannedValues(Optional<UnaryOperator<Value>> values, Optional<UnaryOperator<Value>> storedValues) {
         this.values = values;
+        this.storedValues = storedValues;
+    }
+
+    /** Returns those for the next evaluation. The first values that a topology gets are the state's. */
+    public PlannedValues next(UnaryOperator<Value> others) {
+        return new PlannedValues(Optional.of(others), Optional.of(storedValues.orElse(others)));
+    }
+
+    /** Returns a value as far as the state resolves it, or empty if its expression fails with the state's values. */
+    Optional<Value> stored(Value value) {
+        return storedValues
+                .map(stored -> answer(stored, value))
+                .filter(answer -> answer.error().isEmpty())
+                .map(Answer::value);
     }
 
     boolean areAvailable() {

@@ -1,0 +1,63 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.provision.engine.EngineType;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.step.StorageChange;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a new {@code data_root} or {@code storage_driver} for a node that stays in its swarm. {@link StorageChange} refuses that
+ * too, and what only the host can tell, but not before the plan has been approved.
+ */
+public final class MembersKeepStorage implements PlanCheck {
+    private static final String DATA_ROOT = "data_root";
+    private static final String STORAGE_DRIVER = "storage_driver";
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        return context.desiredAddresses(EngineType.KIND).stream()
+                .filter(engine -> staysMember(context, engine.node()))
+                .flatMap(engine -> context.change(engine) instanceof Change.Update update && isRunning(update)
+                        ? update.differences().stream()
+                                .flatMap(difference -> refusal(context, engine, difference).stream())
+                        : Stream.empty())
+                .toList();
+    }
+
+    private static boolean staysMember(PlanContext context, Address node) {
+        return context.observed(node) instanceof Observed.Present
+                && (context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update);
+    }
+
+    /** Only a running engine reports the values in use. Changing those of another may be its repair. */
+    private static boolean isRunning(Change.Update update) {
+        return update.before().get(EngineSpec.RUNNING).equals(EngineSpec.TRUE);
+    }
+
+    private static Optional<Diagnostic> refusal(PlanContext context, Address engine, Difference difference) {
+        if (!List.of(DATA_ROOT, STORAGE_DRIVER).contains(difference.path())
+                || !(difference.before() instanceof Value.Text(String inUse))
+                || !(difference.after() instanceof Value.Text(String next))
+                || StorageChange.withoutRemapping(inUse).equals(next)) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.error(
+                        "A node's storage cannot change in place",
+                        context.describe(engine) + " has " + difference.path() + " = \"" + inUse + "\". With \"" + next
+                                + "\", the engine would start without the data that it has now.")
+                .withHint(
+                        difference.path().equals(DATA_ROOT)
+                                ? StorageChange.howToMove(StorageChange.withoutRemapping(inUse), next) + "."
+                                : "Keep the value, or replace the host with -replace=" + engine.host() + "."));
+    }
+}
