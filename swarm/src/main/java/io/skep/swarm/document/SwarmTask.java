@@ -63,6 +63,11 @@ public record SwarmTask(JsonNode json) {
         return json.path("Slot").asLong(0);
     }
 
+    /** Returns whether the task belongs to a global service, and not to a job. */
+    public boolean isGlobal() {
+        return slotNumber() == 0 && jobIteration().isEmpty() && !serviceId().isEmpty();
+    }
+
     /** Returns the slot number, or the node ID if there is none. Tasks with the same slot replace one another. */
     public String slot() {
         return slotNumber() > 0 ? Long.toString(slotNumber()) : nodeId();

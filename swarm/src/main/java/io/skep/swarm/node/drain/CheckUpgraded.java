@@ -135,7 +135,10 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
                         .filter(service -> service.isDegraded() && !wasDegraded(snapshot, service.id()))
                         .toList();
         if (snapshot.isPresent()) {
-            endedTasks.restart(degraded);
+            List<String> ended = endedTasks.restart(degraded, snapshot.get(), nodeTasks);
+            if (!ended.isEmpty()) {
+                return Optional.of("the tasks of service " + ended.getFirst() + " have ended");
+            }
         }
         for (ReplicaStatus service : degraded) {
             if (!hasRunOutOfNodes(context, id, service)) {

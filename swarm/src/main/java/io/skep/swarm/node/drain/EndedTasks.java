@@ -5,10 +5,16 @@ import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
+import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ForcedUpdates;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,21 +32,33 @@ final class EndedTasks {
         this.context = context;
     }
 
+    /** A service that lacks tasks which it had before the restart. */
+    private record Lacking(String id, String name, boolean managed, long wantedTasks) {}
+
     /**
      * Restarts services that had all their tasks before the restart and that Swarm has given up on, each at most once.
      *
+     * @param degraded the replicated services that lack tasks since the restart
+     * @return the names of the services whose tasks had still ended
      * @throws UserError if such a service is not skep's to update
      */
-    void restart(List<ReplicaStatus> degraded) throws RemoteException, InterruptedException {
-        for (ReplicaStatus service : degraded) {
-            if (service.managed() && !restarted.contains(service.id()) && hasEnded(service)) {
+    List<String> restart(List<ReplicaStatus> degraded, PreDrainSnapshot before, List<SwarmTask> nodeTasks)
+            throws RemoteException, InterruptedException {
+        List<Lacking> ended = new ArrayList<>();
+        for (Lacking service : lacking(degraded, before, nodeTasks)) {
+            if (hasEnded(service)) {
+                ended.add(service);
+            }
+        }
+        for (Lacking service : ended) {
+            if (service.managed() && !restarted.contains(service.id())) {
                 context.progress("restarting service " + service.name() + ", whose tasks ended with the engine");
                 forceUpdate(service);
                 restarted.add(service.id());
             }
         }
-        for (ReplicaStatus service : degraded) {
-            if (!service.managed() && hasEnded(service)) {
+        for (Lacking service : ended) {
+            if (!service.managed()) {
                 throw new UserError(
                         "The tasks of service " + service.name()
                                 + " ended with the engine, and Swarm does not replace them under"
@@ -49,12 +67,36 @@ final class EndedTasks {
                                 "Run `docker service update --force " + service.name() + "`, then apply again."));
             }
         }
+        return ended.stream().map(Lacking::name).toList();
     }
 
-    private boolean hasEnded(ReplicaStatus service) throws RemoteException, InterruptedException {
+    /** A global service has no replica count, so only its tasks on the node tell that it lacks one. */
+    private List<Lacking> lacking(List<ReplicaStatus> degraded, PreDrainSnapshot before, List<SwarmTask> nodeTasks)
+            throws RemoteException, InterruptedException {
+        List<Lacking> services = new ArrayList<>();
+        degraded.forEach(service ->
+                services.add(new Lacking(service.id(), service.name(), service.managed(), service.replicas())));
+        List<String> globalIds = nodeTasks.stream()
+                .filter(task ->
+                        task.isGlobal() && task.isComplete() && before.running().containsKey(task.serviceId()))
+                .map(SwarmTask::serviceId)
+                .distinct()
+                .toList();
+        for (String id : globalIds) {
+            // The plan may have changed the node, so that the service has no task by right.
+            List<NodeView> nodes = Managers.executeOnce(context, manager -> manager.nodes());
+            Managers.executeOnce(context, manager -> SwarmService.find(manager, id))
+                    .filter(service -> nodes.stream().anyMatch(Placement.of(service)::isEligible))
+                    .ifPresent(service ->
+                            services.add(new Lacking(id, service.name(), ServiceType.isManaged(context, service), 1)));
+        }
+        return services;
+    }
+
+    private boolean hasEnded(Lacking service) throws RemoteException, InterruptedException {
         List<SwarmTask> tasks = Managers.executeOnce(context, manager -> SwarmTask.ofService(manager, service.id()));
         boolean lacksReplacements =
-                tasks.stream().filter(task -> !task.isUnwanted()).count() < service.replicas();
+                tasks.stream().filter(task -> !task.isUnwanted()).count() < service.wantedTasks();
         return lacksReplacements
                 && tasks.stream()
                         .anyMatch(task -> task.isComplete()
@@ -63,7 +105,7 @@ final class EndedTasks {
     }
 
     @WithoutEffect("The engine's restart, which the plan names, has just stopped every task of the service.")
-    private void forceUpdate(ReplicaStatus service) throws RemoteException, InterruptedException {
+    private void forceUpdate(Lacking service) throws RemoteException, InterruptedException {
         Managers.execute(context, manager -> manager.updateService(service.id(), ForcedUpdates::force));
     }
 }

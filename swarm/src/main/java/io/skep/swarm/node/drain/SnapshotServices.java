@@ -61,11 +61,17 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
                 .filter(ReplicaStatus::isDegraded)
                 .forEach(service -> context.progress(
                         "warning: service " + service.describe() + " even before " + address.label() + " is drained"));
+        List<SwarmTask> tasks =
+                Managers.execute(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
         return PreDrainSnapshot.of(
                         id,
                         availability,
                         services,
-                        degradedServicesOn(context, id),
+                        tasks.stream()
+                                .filter(task -> task.isGlobal() && task.runsAsDesired())
+                                .map(SwarmTask::serviceId)
+                                .toList(),
+                        degradedServicesOn(context, tasks),
                         OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED)
                 .outputs();
     }
@@ -74,11 +80,9 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
      * Returns the IDs of services with a task on the node that should run but does not, or that is waiting to be
      * restarted. This is the only way to detect degraded global services.
      */
-    private SortedSet<String> degradedServicesOn(ApplyContext context, String id)
+    private SortedSet<String> degradedServicesOn(ApplyContext context, List<SwarmTask> tasks)
             throws RemoteException, InterruptedException {
         TreeSet<String> serviceIds = new TreeSet<>();
-        List<SwarmTask> tasks =
-                Managers.execute(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
         for (SwarmTask task : tasks) {
             if (ACTIVE_DESIRED_STATES.contains(task.desiredState()) && !task.isRunning()) {
                 String serviceId = task.serviceId();

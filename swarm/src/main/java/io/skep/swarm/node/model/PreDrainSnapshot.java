@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * been checked, so that a retry or a resumed run does not mistake the effects of the drain for the baseline.
  *
  * @param availability the node's availability
- * @param running the number of tasks that were running as desired, by service ID
+ * @param running the number of tasks that were running as desired, by service ID; for a global service, only the one on this node
  * @param degraded the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
  * @param overlayConnected whether overlay traffic flowed between the node and its peers
  */
@@ -45,6 +45,7 @@ public record PreDrainSnapshot(
             String nodeId,
             String availability,
             List<ReplicaStatus> services,
+            Collection<String> globalOnNode,
             Collection<String> degradedOnNode,
             boolean overlayConnected) {
         TreeMap<String, Long> running = new TreeMap<>();
@@ -52,6 +53,7 @@ public record PreDrainSnapshot(
         services.forEach(service -> running.put(
                 service.id(),
                 service.lossOn(nodeId).isPresent() ? service.runningElsewhere(nodeId) : service.totalRunning()));
+        globalOnNode.forEach(id -> running.put(id, 1L));
         TreeSet<String> degraded = new TreeSet<>(degradedOnNode);
         services.stream()
                 .filter(service ->

@@ -18,6 +18,7 @@ import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.OverlayProbe;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -253,13 +254,28 @@ class DrainForUpgradeTest extends DrainFixture {
         assertThat(runningTaskNodes(fleet)).isEmpty();
     }
 
+    @Test
+    void the_ended_task_of_a_global_service_is_restarted_too() throws Exception {
+        Fleet fleet =
+                onlyNodeWithEndedTasks(true, spec -> spec.putObject("Mode").putObject("Global"));
+
+        new CheckUpgraded(A, "").run(fleet.context);
+
+        assertThat(runningTaskNodes(fleet)).hasSize(1);
+    }
+
     private static Fleet onlyNodeWithEndedTasks(boolean managed) throws Exception {
+        return onlyNodeWithEndedTasks(managed, _ -> {});
+    }
+
+    private static Fleet onlyNodeWithEndedTasks(boolean managed, Consumer<ObjectNode> edit) throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         var spec = createService(fleet, "web", 2, "stop-first", managed);
         var swarm = fleet.swarmOf("a");
         swarm.removeByHand(
                 "services", swarm.objects("services").getFirst().path("ID").asString());
         spec.withObject("/TaskTemplate/RestartPolicy").put("Condition", "on-failure");
+        edit.accept(spec);
         swarm.makeByHand("services", spec);
         fleet.context.run(drainSteps(A, "none"));
         for (var task : swarm.objects("tasks")) {
