@@ -26,7 +26,9 @@ import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
 import io.skep.swarm.data.VolumeWriters;
 import io.skep.swarm.data.VolumesAroundHosts;
+import io.skep.swarm.impact.IgnoredVolumeOptions;
 import io.skep.swarm.impact.PlacementWarnings;
+import io.skep.swarm.impact.StandaloneCollisions;
 import io.skep.swarm.legacy.LegacyType;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
@@ -157,6 +159,8 @@ public final class SwarmTypes {
                 new ContentInUse(),
                 new NetworkReplacementWarning(),
                 new UnmanagedNetworkUsers(),
+                new StandaloneCollisions(),
+                new IgnoredVolumeOptions(),
                 new DistinctPorts(),
                 new NetworkNameWarning(),
                 new DistinctSubnets(),

@@ -24,6 +24,7 @@ public final class FakeContainers {
     private final TreeMap<String, ObjectNode> containers = new TreeMap<>();
     private final Set<String> missingImages = new TreeSet<>();
     private final Set<String> unpulledImages = new TreeSet<>();
+    private final ArrayNode localVolumes = EngineJson.array();
     private final Consumer<FakeContainers> changeListener;
     private int lastId;
     private boolean crashOnStart;
@@ -60,6 +61,15 @@ public final class FakeContainers {
     public synchronized void removeExternally(String name) {
         containers.remove(id(find(name).orElseThrow()));
         changeListener.accept(this);
+    }
+
+    /** Simulates a volume that a container has left on an engine that is no manager. It is not saved. */
+    public synchronized void addLocalVolume(ObjectNode volume) {
+        localVolumes.add(volume);
+    }
+
+    synchronized ArrayNode localVolumes() {
+        return localVolumes.deepCopy();
     }
 
     /** Makes an image unavailable, both on the engine and in every registry. */
@@ -175,6 +185,7 @@ public final class FakeContainers {
         summary.put("State", container.at("/State/Running").asBoolean(false) ? "running" : "exited");
         summary.set("Image", container.path("Config").path("Image"));
         summary.set("Labels", container.path("Config").path("Labels"));
+        List.of("Mounts", "Ports").stream().filter(container::has).forEach(key -> summary.set(key, container.get(key)));
         return summary;
     }
 

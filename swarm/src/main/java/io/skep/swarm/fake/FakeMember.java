@@ -251,7 +251,9 @@ public final class FakeMember {
             }
             boolean local = query.getOrDefault("scope", "").equals("local");
             if (!path.startsWith(PATH_PREFIX)) {
-                return Optional.empty();
+                return EngineJson.parse(query.getOrDefault("filters", "{}")).has("scope")
+                        ? Optional.of(FakeResponse.ok(EngineJson.array().addAll(byName.values())))
+                        : Optional.empty();
             }
             String nameOrId = path.substring(PATH_PREFIX.length());
             Optional<ObjectNode> found = byName.values().stream()

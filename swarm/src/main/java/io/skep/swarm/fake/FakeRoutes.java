@@ -266,8 +266,10 @@ final class FakeRoutes {
         }
         if (currentSwarm == null || !currentSwarm.isManager(member.nodeId()) || !member.knowsNodeId()) {
             if (method.equals("GET") && path.equals("/volumes")) {
-                // Any engine lists its local volumes. A simulated one runs no containers, so it has none.
-                return FakeResponse.ok(EngineJson.object());
+                // Any engine lists its local volumes. A simulated one runs no containers, so it has only those that a
+                // test adds.
+                return FakeResponse.ok(
+                        EngineJson.object().set("Volumes", engine.containers().localVolumes()));
             }
             String role = currentSwarm == null ? NOT_A_MANAGER_MESSAGE : WORKER_MESSAGE;
             return FakeResponse.error(503, member.error().isEmpty() ? role : member.error());

@@ -102,13 +102,7 @@ public record HostContents(
     private static Optional<OwnersContainer> inspect(EngineReader engine, JsonNode listed)
             throws RemoteException, InterruptedException {
         String id = listed.path("Id").asString("");
-        // A legacy link gives a container further names, such as /web/db.
-        String name = listed.path("Names")
-                .valueStream()
-                .map(each -> each.asString("").replaceFirst("^/", ""))
-                .filter(each -> !each.contains("/"))
-                .findFirst()
-                .orElse(id);
+        String name = nameOf(listed);
         if (!runs(listed)) {
             return Optional.of(new OwnersContainer(id, name, false, "", false, false));
         }
@@ -127,7 +121,22 @@ public record HostContents(
         return attachment.path("NetworkID").asString("").length() == 25;
     }
 
-    private static boolean runs(JsonNode listed) {
+    /** A legacy link gives a container further names, such as {@code /web/db}. */
+    static String nameOf(JsonNode listed) {
+        return listed.path("Names")
+                .valueStream()
+                .map(each -> each.asString("").replaceFirst("^/", ""))
+                .filter(each -> !each.contains("/"))
+                .findFirst()
+                .orElse(listed.path("Id").asString(""));
+    }
+
+    /** Returns whether a listed container is neither a task nor skep's own. */
+    static boolean isOwners(ReadContext context, Address host, JsonNode listed) {
+        return !listed.path("Labels").has(SERVICE_LABEL) && !isSkeps(context, host, listed);
+    }
+
+    static boolean runs(JsonNode listed) {
         return !NOT_RUNNING.contains(listed.path("State").asString(""));
     }
 

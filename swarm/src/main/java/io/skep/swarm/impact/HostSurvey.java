@@ -16,6 +16,7 @@ import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the hosts that a plan interrupts, and no others, for the plan's {@link HostImpact}. */
 final class HostSurvey {
@@ -32,6 +33,16 @@ final class HostSurvey {
         this.changes = changes.stream()
                 .filter(change -> change.address().is(Kinds.ENGINE))
                 .collect(Collectors.toMap(Change::address, change -> change));
+    }
+
+    /** Returns the hosts whose engines the refresh has found, whether or not a partial plan covers them. */
+    static List<Address> withEngines(ReadContext context, List<Change> changes) {
+        return Stream.concat(changes.stream().map(Change::address), context.outputs(Kinds.ENGINE).keySet().stream())
+                .filter(address -> address.is(Kinds.ENGINE) && context.observed(address) instanceof Observed.Present)
+                .map(Address::host)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     List<HostImpact> read(int parallelism) throws InterruptedException {

@@ -64,6 +64,10 @@ public final class PlacementWarnings implements PlanCheck {
             String service = impact.managed()
                     ? context.describe(impact.service())
                     : "The service " + impact.service().name() + ", which skep does not manage,";
+            if (impact.unplaceable() && forecast.isPinnedToReleasedServer()) {
+                warnings.add(pinnedWarning(forecast, impact, service));
+                continue;
+            }
             dataWarning(forecast, impact, service).ifPresent(warnings::add);
             if (impact.unplaceable()) {
                 warnings.add(Diagnostic.warning(
@@ -79,6 +83,20 @@ public final class PlacementWarnings implements PlanCheck {
             bridgeWarning(context).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    private static Diagnostic pinnedWarning(ServiceForecast forecast, ServiceImpact impact, String service) {
+        LocalVolumes volumes = new LocalVolumes(impact.volumes());
+        return Diagnostic.warning(
+                        "Tasks will have no node",
+                        cause(forecast, impact) + " " + service
+                                + " is constrained to that server's host name, so it runs again only on a node of the same name."
+                                + (volumes.isEmpty() ? "" : " The data in " + volumes + " stays on the old server."))
+                .withHint((impact.managed()
+                                ? "Change its constraints."
+                                : "Change its constraint with `docker service update --constraint-rm ... --constraint-add ... "
+                                        + impact.service().name() + "`.")
+                        + (volumes.isEmpty() ? "" : " Copy its data first."));
     }
 
     /** An engine restores such a bridge when it starts, and then refuses to create it for the next task. */
@@ -116,7 +134,12 @@ public final class PlacementWarnings implements PlanCheck {
         } else if (impact.stranded().isEmpty()) {
             return Optional.empty();
         } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
-            return Optional.of(volumes.leftBehindWarning(service, cause(forecast, impact)));
+            Diagnostic warning = volumes.leftBehindWarning(service, cause(forecast, impact));
+            return Optional.of(
+                    forecast.releasedHolders().isEmpty()
+                            ? warning
+                            : warning.withHint(
+                                    "If the service has data on that server, copy it to the service's next node first."));
         }
         if (forecast.hasUnknownMountSource()) {
             return Optional.of(Diagnostic.warning(

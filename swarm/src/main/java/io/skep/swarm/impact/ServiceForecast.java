@@ -191,6 +191,21 @@ final class ServiceForecast {
                 .toList();
     }
 
+    /**
+     * Returns whether the service is constrained to the host name of a server that the plan lets go of. That server keeps its name, so
+     * a successor whose name is unknown is not expected to have it.
+     */
+    boolean isPinnedToReleasedServer() {
+        return Placement.of(after).constraints().stream()
+                .filter(constraint -> constraint.mustEqual() && constraint.key().equalsIgnoreCase("node.hostname"))
+                .anyMatch(pin -> releasedHolders().stream()
+                                .flatMap(node -> node.before().stream())
+                                .anyMatch(pin::mustMatch)
+                        && swarm.nodes().stream()
+                                .flatMap(node -> node.after().stream())
+                                .noneMatch(pin::mustMatch));
+    }
+
     /** Replacing a network updates every managed service on it, even one that the plan leaves out. */
     private boolean isMovedToAnotherNetwork() {
         PlanContext context = swarm.context();
@@ -353,6 +368,9 @@ final class ServiceForecast {
                 || (!update.deploys() && effects.isEmpty())
                 || swarm.nodes().stream().noneMatch(node -> node.after().isPresent())) {
             return false;
+        }
+        if (isPinnedToReleasedServer()) {
+            return true;
         }
         long capacity =
                 swarm.capacities(next).stream().mapToLong(Long::longValue).sum();

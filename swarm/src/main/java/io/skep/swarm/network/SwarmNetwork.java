@@ -28,6 +28,13 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
         return engine.list(ALL).stream().map(SwarmNetwork::new).toList();
     }
 
+    /** Returns the networks that only this engine has. */
+    public static List<SwarmNetwork> listLocal(EngineReader engine) throws RemoteException, InterruptedException {
+        return engine.list(ALL.withFilters(Map.of("scope", List.of("local")))).stream()
+                .map(SwarmNetwork::new)
+                .toList();
+    }
+
     /** Returns the swarm-scoped networks that match an Engine API filter. */
     static List<SwarmNetwork> matching(EngineReader manager, String filter, String value)
             throws RemoteException, InterruptedException {

@@ -81,6 +81,19 @@ class ChangedDriverTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_service_that_is_pinned_to_a_server_that_is_let_go_has_no_node() throws IOException {
+        edit(
+                "replicas = 4",
+                "constraints = [\"node.hostname==echo\"]\nmount { source = \"data\"  target = \"/data\" }");
+        apply();
+        edit("local.addresses[each.key]", "each.key == \"echo\" ? \"192.0.2.9\" : local.addresses[each.key]");
+
+        assertThat(succeed("plan"))
+                .contains("no node can run", "is constrained to that server's host name", "stays on the old server")
+                .doesNotContain("To keep the service on its node");
+    }
+
+    @Test
     void a_renamed_block_that_declares_no_node_gets_a_warning() throws IOException {
         apply();
         edit("host \"all\" {", "host \"nodes\" {");

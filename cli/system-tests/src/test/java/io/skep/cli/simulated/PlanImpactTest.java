@@ -198,7 +198,7 @@ class PlanImpactTest extends FleetFixture {
                 .contains("""
                             service.admin  (replaced, and down in between)
                             service.web  (rolling update: image)
-                            service.db  (tasks on nodes that no longer meet the constraints)
+                            service.db  (new constraints: a task stays if its node qualifies)
                         """);
     }
 

@@ -238,7 +238,11 @@ public final class ImpactView {
                                         ? ""
                                         : ": " + String.join(", ", service.attributes()));
                     case PAUSE -> "paused for its volume";
-                    case RELOCATE -> "tasks on nodes that no longer meet the constraints";
+                    case RELOCATE ->
+                        service.attributes().isEmpty()
+                                ? "tasks on nodes that no longer meet the constraints"
+                                : "new " + String.join(", ", service.attributes())
+                                        + ": a task stays if its node qualifies";
                     case RESCHEDULE -> "tasks on nodes that go out of service";
                     case DETACH -> "tasks that use a drained cluster volume";
                     case SCALE_DOWN -> "scaled down";

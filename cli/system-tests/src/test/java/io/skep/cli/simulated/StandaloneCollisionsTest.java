@@ -1,0 +1,110 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeContainers;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A service that takes over from a container which still runs on a worker. */
+class StandaloneCollisionsTest extends FleetFixture {
+    private static final String DATA = "Data is in use by a standalone container";
+    private static final String PORT = "Port is in use by a standalone container";
+    private static final String HOSTS = """
+            host "m" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            host "w" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "worker" }
+            }
+            """;
+    private static final String SERVICE = """
+            service "db" {
+              image    = "db:1"
+              replicas = 1
+              mount {
+                source    = "data"
+                target    = "/data"
+                read_only = false
+              }
+              port {
+                target    = 80
+                published = 8080
+              }
+            }
+            """;
+
+    @BeforeEach
+    void runContainerOnWorker() throws IOException {
+        writeTopology(HOSTS);
+        succeed("apply", "-auto-approve");
+        FakeContainers containers = world.engine("w").containers();
+        containers.runExternally("old-db", EngineJson.object().put("Image", "db:1"));
+        containers.updateExternally("old-db", container -> {
+            container
+                    .putArray("Mounts")
+                    .addObject()
+                    .put("Type", "volume")
+                    .put("Name", "data")
+                    .put("RW", true);
+            container.putArray("Ports").addObject().put("PublicPort", 8080).put("Type", "tcp");
+        });
+    }
+
+    private String plan(String blocks) throws IOException {
+        writeTopology(HOSTS + blocks);
+        return output(0, "plan");
+    }
+
+    @Test
+    void its_volume_and_its_port_are_named_until_it_is_gone() throws IOException {
+        assertThat(plan(SERVICE)).contains(DATA, PORT).containsIgnoringWhitespaces("container old-db on w");
+
+        world.engine("w").containers().removeExternally("old-db");
+
+        assertThat(plan(SERVICE)).doesNotContain(DATA, PORT);
+    }
+
+    @Test
+    void a_declared_volume_is_named_too() throws IOException {
+        assertThat(plan(SERVICE + "volume \"data\" { host = host.w }")).contains(DATA);
+    }
+
+    @Test
+    void a_reader_or_a_service_on_other_nodes_collides_only_on_the_routing_mesh() throws IOException {
+        assertThat(plan(SERVICE.replace("false", "true"))).contains(PORT).doesNotContain(DATA);
+        assertThat(plan(SERVICE.replace("replicas = 1", "constraints = [\"node.role==manager\"]")))
+                .contains(PORT)
+                .doesNotContain(DATA);
+    }
+
+    @Test
+    void only_the_plan_that_starts_the_tasks_warns() throws IOException {
+        assertThat(plan(SERVICE.replace("replicas = 1", "replicas = 0"))).doesNotContain(DATA, PORT);
+        succeed("apply", "-auto-approve");
+
+        assertThat(plan(SERVICE)).contains(DATA, PORT);
+        succeed("apply", "-auto-approve");
+
+        assertThat(plan(SERVICE.replace("db:1", "db:2"))).doesNotContain(DATA, PORT);
+    }
+
+    @Test
+    void a_local_network_with_the_name_of_a_new_one_is_named() throws Exception {
+        new EngineApi("w", world.engine("w"))
+                .post(
+                        ApiPath.to("/networks/create"),
+                        EngineJson.object().put("Name", "shop_default").put("ConfigOnly", true));
+
+        assertThat(plan("network \"shop_default\" {}")).contains("A local network has the same name");
+        assertThat(plan("network \"shop_back\" {}")).doesNotContain("Warning");
+    }
+}
