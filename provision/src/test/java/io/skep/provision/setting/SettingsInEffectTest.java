@@ -177,6 +177,38 @@ class SettingsInEffectTest {
     }
 
     @Test
+    void a_line_of_sshd_is_overridden_only_by_another_value_for_all_connections() throws Exception {
+        Resource tries = setting("line", "t", "path", "/etc/ssh/sshd_config", "content", "MaxAuthTries 4");
+        String write = "cd /etc/ssh/sshd_config.d; printf '%s' > 90-a.conf; printf '%s' > 91-b.conf";
+        try {
+            host.exec(write.formatted("match User backup\n  MaxAuthTries 1\n", "maxauthtries=4\n"));
+            assertThat(host.standingWarnings(tries)).isEmpty();
+
+            host.exec(write.formatted("Match User backup\n  MaxAuthTries 4\nMatch all\nMaxAuthTries 2\n", ""));
+            assertThat(host.standingWarnings(tries)).containsExactly("sshd does not use this line");
+
+            host.exec(write.formatted("Match User backup\n  MaxAuthTries 4\n", "MaxAuthTries 2\n"));
+            assertThat(host.standingWarnings(tries)).containsExactly("sshd does not use this line");
+        } finally {
+            host.exec("rm /etc/ssh/sshd_config.d/9[01]-[ab].conf");
+        }
+    }
+
+    @Test
+    void the_file_of_a_line_is_missing_if_its_link_leads_nowhere() throws Exception {
+        host.exec("mkdir /srv/default; ln -s ../locale.conf /srv/default/locale");
+        Resource language = setting("line", "lang", "path", "/srv/default/locale", "content", "LANG=C");
+        assertThatThrownBy(() -> host.apply(language)).hasMessageContaining("there is no file /srv/locale.conf");
+        host.apply(setting("line", "all", "path", "/srv/default/locale", "match", "^LC_ALL=", "absent", true));
+
+        host.exec("touch /srv/locale.conf");
+        host.apply(language);
+
+        assertThat(host.exec("readlink /srv/default/locale; cat /srv/locale.conf"))
+                .isEqualTo("../locale.conf\nLANG=C");
+    }
+
+    @Test
     void a_plan_warns_that_only_a_boot_reads_the_default_target() throws Exception {
         assertThat(host.warnings(
                         setting("link", "t", "path", "/etc/systemd/system/default.target", "target", "rescue.target")))

@@ -329,4 +329,16 @@ class HostSettingsTest {
         assertThat(result.exit()).as(result.out()).isEqualTo(1);
         assertThat(result.out() + result.err()).containsIgnoringWhitespaces(message);
     }
+
+    @Test
+    void a_line_break_in_the_content_of_a_line_is_one_error() throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), """
+                host "m" { driver "simulated" {} }
+                line "a" { path = "/a"  content = "b\\nc" }
+                """);
+
+        assertThat(new SimulatedSkep(directory, new FakePace()).run("validate").err())
+                .containsOnlyOnce("Error")
+                .contains("must be one line");
+    }
 }

@@ -90,8 +90,14 @@ record LineSetting(
                 ? spec.with(CONTENT, Values.text(text.replaceFirst("\r?\n\\z", "")))
                 : spec;
         return single.get("match") instanceof Value.Nothing && single.get(CONTENT) instanceof Value.Text(String line)
-                ? single.with("match", Values.text("^" + Pattern.quote(line) + "$"))
+                ? single.with("match", Values.text(patternOf(line)))
                 : single;
+    }
+
+    /** The pattern is valid even if the content is not one line, so that only the content is refused. */
+    private static String patternOf(String line) {
+        return "^"
+                + Pattern.quote(line).replace("\n", "\\n").replace("\r", "\\r").replace("\0", "\\x00") + "$";
     }
 
     private static String digest(String line) {
@@ -218,13 +224,15 @@ record LineSetting(
                 .flatMap(keyword -> seen.facts().first("sshd_setting", keyword))
                 .map(found -> found.split(":", 2))
                 .filter(found -> !includes.isEmpty() && (own.isEmpty() || includes.getFirst() < own.getFirst()))
-                .filter(found -> !found[1].strip()
-                        .replaceAll("\\s+", " ")
-                        .equalsIgnoreCase(content.orElse("").strip()))
+                .filter(found -> !sshdWords(found[1]).equalsIgnoreCase(sshdWords(content.orElse(""))))
                 .ifPresent(found -> seen.warn(
                         "sshd does not use this line",
                         found[0] + " has the same setting, and sshd reads that first.",
                         "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf."));
+    }
+
+    private static String sshdWords(String line) {
+        return line.strip().replaceFirst("[\\s=]+", " ").replaceAll("\\s+", " ");
     }
 
     private Optional<String> found(SettingFacts facts) {

@@ -74,10 +74,10 @@ say_content() {
     fi
 }
 
-# For a file whose lines are edited, which happens at the end of a link.
+# For a file whose lines are edited, which happens at the end of a link. The file is missing if nothing is there.
 say_text() {
     real=$1
-    [ ! -e "$1" ] || real=$(readlink -f "$1")
+    if exists "$1"; then real=$(readlink -f "$1" || readlink -m "$1" 2> /dev/null || echo "$1"); fi
     say_of real "$1" "$real"
     say_content "$real"
 }
