@@ -1,5 +1,6 @@
 package io.skep.plans.resource;
 
+import io.skep.plans.text.value.HclLiterals;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -279,6 +280,16 @@ public record Address(String module, String kind, String name, Optional<String> 
         int byModule = byKind != 0 ? byKind : compare(module, other.module);
         int byName = byModule != 0 ? byModule : compare(name, other.name);
         return byName != 0 ? byName : compareKeys(key.orElse(""), other.key.orElse(""));
+    }
+
+    /** Returns the address as an expression in a topology, whose keys need more escapes than {@link #toString} has. */
+    public String reference() {
+        return levels().stream()
+                .map(level -> level.key
+                        .filter(rawKey -> rawKey.startsWith("\""))
+                        .map(rawKey -> level.block() + "[" + HclLiterals.string(unquote(rawKey)) + "]")
+                        .orElseGet(level::toString))
+                .collect(Collectors.joining("."));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.skep.swarm.adopt;
 
 import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.Map;
 import java.util.Set;
@@ -28,17 +28,17 @@ public record AdoptedTopology(
                 live.swarm().map(swarm -> writer.block(swarm, false)).orElse(""));
         variables.forEach(name -> text.append("\nvariable \"" + name + "\" {\ntype = string\nsensitive = true\n}\n"));
         live.objects().forEach(resource -> text.append('\n').append(writer.block(resource, true)));
-        hostIds.forEach((address, id) -> text.append(importBlock(address.toString(), id)));
+        hostIds.forEach((address, id) -> text.append(importBlock(address.reference(), id)));
         live.swarm().ifPresent(swarm -> text.append(importBlock(swarm.address().kind(), swarm.id())));
         live.hostBlocks()
                 .forEach((_, hostBlocks) -> hostBlocks.forEach(
-                        resource -> text.append(importBlock(resource.address().toString(), resource.id()))));
+                        resource -> text.append(importBlock(resource.address().reference(), resource.id()))));
         live.objects()
-                .forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id())));
+                .forEach(resource -> text.append(importBlock(resource.address().reference(), resource.id())));
         return GeneratedFiles.format("adopted.hcl", text.toString());
     }
 
     private static String importBlock(String to, String id) {
-        return "\nimport {\nto = " + to + "\nid = " + ValuePrinter.quote(id) + "\n}\n";
+        return "\nimport {\nto = " + to + "\nid = " + HclLiterals.string(id) + "\n}\n";
     }
 }

@@ -5,6 +5,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -60,7 +61,7 @@ public record HclBlockWriter(Set<Address> declared, Map<Address, String> names) 
             if (!(value instanceof Value.Nothing)) {
                 text.append(attribute.name())
                         .append(" = ")
-                        .append(renderValue(attribute.type(), value))
+                        .append(renderAttribute(attribute.type(), value))
                         .append('\n');
             }
         }
@@ -79,36 +80,27 @@ public record HclBlockWriter(Set<Address> declared, Map<Address, String> names) 
         return text.toString();
     }
 
+    private String renderAttribute(Type type, Value value) {
+        return value instanceof Text(String text) && !(type instanceof Type.Reference)
+                ? HclLiterals.stringOrHeredoc(text)
+                : renderValue(type, value);
+    }
+
     private String renderValue(Type type, Value value) {
-        if (value instanceof Value.Later expression) {
-            return expression.source().expression();
-        } else if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
-            boolean isReference = declared.contains(Address.of(kind, name)) && ValuePrinter.isIdentifier(name);
-            return isReference
-                    ? kind + "." + name
-                    : names.getOrDefault(Address.of(kind, name), ValuePrinter.quote(name));
+        if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
+            Address target = Address.of(kind, name);
+            return declared.contains(target) && ValuePrinter.isIdentifier(name)
+                    ? target.reference()
+                    : names.getOrDefault(target, HclLiterals.string(name));
         } else if (value instanceof Items(List<Value> items)) {
             Type element = type instanceof Type.ListOf list ? list.element() : type;
             return items.stream().map(item -> renderValue(element, item)).collect(Collectors.joining(", ", "[", "]"));
         } else if (value instanceof Entries entries
                 && (entries.entries().size() > 1 || OpaqueValues.containsUnknown(value))) {
             return entries.entries().entrySet().stream()
-                    .map(entry -> ValuePrinter.printKey(entry.getKey()) + " = "
-                            + (entry.getValue() instanceof Value.Later expression
-                                    ? expression.source().expression()
-                                    : ValuePrinter.print(entry.getValue()))
-                            + "\n")
+                    .map(entry -> HclLiterals.key(entry.getKey()) + " = " + HclLiterals.value(entry.getValue()) + "\n")
                     .collect(Collectors.joining("", "{\n", "}"));
-        } else if (value instanceof Text(String text) && needsHeredoc(text)) {
-            return "<<EOT\n" + text.replace("${", "$${").replace("%{", "%%{") + "EOT";
         }
-        return ValuePrinter.print(value);
-    }
-
-    /** Returns whether a string is easier to read as a heredoc. */
-    private static boolean needsHeredoc(String text) {
-        return text.endsWith("\n")
-                && text.indexOf('\n') < text.length() - 1
-                && text.lines().noneMatch(line -> line.strip().equals("EOT"));
+        return HclLiterals.value(value);
     }
 }

@@ -8,9 +8,9 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
@@ -96,8 +96,8 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
                     instance.body().get(name)));
             byKey.values().removeIf(own -> own.equals(otherwise) || own instanceof Value.Nothing);
             String key = first.address().key().orElseThrow().startsWith("\"") ? "each.key" : "count.index";
-            return HclBlockWriter.expression("lookup(" + ValuePrinter.print(new Entries(byKey)) + ", " + key + ", "
-                    + ValuePrinter.print(otherwise) + ")");
+            return HclBlockWriter.expression("lookup(" + HclLiterals.value(new Entries(byKey)) + ", " + key + ", "
+                    + HclLiterals.value(otherwise) + ")");
         });
         return first.withBody(new Entries(body));
     }

@@ -171,7 +171,7 @@ public final class LiveSwarmReader {
             outputsByName.put(content.name(), content.outputs());
         }
         for (SwarmContent content : byAdoptable.getOrDefault(true, List.of())) {
-            String blockName = uniqueBlockName(content.name(), outputsByName);
+            String blockName = uniqueBlockName(kind, content.name(), outputsByName);
             outputsByName.put(blockName, content.outputs());
             if (checkAdoptable(kind.keyword(), blockName, content.labels())) {
                 objects.add(content.toResource(kind, blockName));
@@ -181,9 +181,9 @@ public final class LiveSwarmReader {
     }
 
     /** Returns a block name, derived from the object's name, that is a valid identifier and not yet taken. */
-    private static String uniqueBlockName(String name, Map<String, Entries> taken) {
+    private static String uniqueBlockName(ContentKind kind, String name, Map<String, Entries> taken) {
         String sanitized = name.replaceAll("[^A-Za-z0-9_-]", "-");
-        String blockName = ValuePrinter.isIdentifier(sanitized) ? sanitized : "_" + sanitized;
+        String blockName = ValuePrinter.isIdentifier(sanitized) ? sanitized : kind.keyword() + "-" + sanitized;
         while (taken.containsKey(blockName)) {
             blockName += "_";
         }

@@ -1,12 +1,12 @@
 package io.skep.swarm.adopt;
 
 import io.skep.plans.text.eval.function.EncodingFunctions;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
-import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -134,8 +134,8 @@ public final class SecretExtractor {
                     .toList());
         } else if (value instanceof Text(String text) && isSecret(name, text)) {
             String expression = expressionFor(owner, name, text);
-            replaced.add(owner + ": " + name
-                    + (expression.startsWith("\"") ? " is a template with a reference" : " is " + expression));
+            boolean isTemplate = expression.startsWith("\"") || expression.startsWith("join(");
+            replaced.add(owner + ": " + name + (isTemplate ? " is a template with a reference" : " is " + expression));
             return HclBlockWriter.expression(expression);
         }
         return value;
@@ -159,12 +159,7 @@ public final class SecretExtractor {
                 parts.stream().filter(references::containsKey).distinct().toList();
         if (!isPartOfAnotherSecret(text, found)
                 && !isRestSecret(name, known.matcher(text).replaceAll("\\$"))) {
-            return parts.stream()
-                    .map(part -> references.containsKey(part)
-                            ? "${" + references.get(part) + "}"
-                            // Before an interpolation, a dollar sign would escape it.
-                            : ValuePrinter.quote(part).replaceAll("^\"|\"$", "").replaceFirst("\\$+$", "\\${\"$0\"}"))
-                    .collect(Collectors.joining("", "\"", "\""));
+            return HclLiterals.interpolated(parts, references);
         }
         String expression = variableFor(
                 owner,

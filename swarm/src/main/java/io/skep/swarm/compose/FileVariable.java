@@ -1,5 +1,6 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValuePrinter;
@@ -34,7 +35,7 @@ record FileVariable(String path, String fileContent, String name, String text) {
                         firstMatch(pattern, fileContent).filter(text::equals).isPresent())
                 .findFirst()
                 .map(pattern -> new Source(
-                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + ValuePrinter.quote(path)
+                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + HclLiterals.string(path)
                                 + "))[0])",
                         Entries.NONE));
     }

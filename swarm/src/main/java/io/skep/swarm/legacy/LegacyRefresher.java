@@ -84,8 +84,9 @@ final class LegacyRefresher {
 
     private Observed foreignContainer(EngineReader engine, LegacyContainer container, String reason) {
         String remedy = OwnerLabels.hasNoOwner(container.labels())
-                ? ". Adopt it with `skep adopt` or import { to = " + target.address() + ", id = \"" + container.name()
-                        + "\" }, or run `docker rm -f " + container.name() + "` to remove it"
+                ? ". Adopt it with `skep adopt` or import { to = "
+                        + target.address().reference() + ", id = \"" + container.name() + "\" }, or run `docker rm -f "
+                        + container.name() + "` to remove it"
                 : "";
         return new Observed.Foreign(
                 "container " + container.name() + " already exists on " + engine.host() + ": " + reason + remedy);

@@ -56,8 +56,9 @@ public final class RenamedStacks implements PlanCheck {
                                 "Resource has a new address",
                                 create.address() + " has the same name as " + former.address()
                                         + ", which is in the state but no longer in the topology.")
-                        .withHint("To keep it, add the block moved { from = " + former.address() + "  to = "
-                                + create.address() + " }."));
+                        .withHint("To keep it, add the block moved { from = "
+                                + former.address().reference() + "  to = "
+                                + create.address().reference() + " }."));
             }
             stackOf(name, create.after()).ifPresent(stack -> newStacks.put(name.substring(stack.length()), stack));
         }

@@ -2,6 +2,7 @@ package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
 import io.skep.plans.core.apply.TopologyValueResolver;
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
@@ -239,11 +240,19 @@ public record LoadedTopology(
         State emptyState = State.empty("", topology.get().name());
         List<Diagnostic> all = new ArrayList<>(problems);
         new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
-                .plan(topology.get(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
+                .plan(withoutImports(topology.get()), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
                 .diagnostics()
                 .forEach(problem ->
                         all.add(DiagnosticKind.PROVISIONER.matches(problem) ? problem.asWarning() : problem));
         return all;
+    }
+
+    /** Only a host can say whether an object exists, so its block is checked as a new one. An import into nothing stays, to be refused. */
+    private static Topology withoutImports(Topology topology) {
+        SortedMap<Address, Directives.Import> undeclared =
+                new TreeMap<>(topology.directives().imports());
+        undeclared.keySet().removeAll(topology.resources().keySet());
+        return topology.with(topology.directives().withImports(undeclared));
     }
 
     /** Returns a summary such as {@code It has 3 hosts, 1 network and 2 services.} */

@@ -5,6 +5,7 @@ import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.ValuePrinter;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -35,7 +36,7 @@ public record HostLogin(
 
     static String genericHost(String label, String address, String settings) {
         return "host " + ValuePrinter.quote(label) + " {\ndriver \"generic\" {\naddress = "
-                + ValuePrinter.quote(address) + "\n" + settings + "}\n}\n";
+                + HclLiterals.string(address) + "\n" + settings + "}\n}\n";
     }
 
     /** Returns the unformatted settings of a driver block. */
@@ -56,7 +57,7 @@ public record HostLogin(
     }
 
     private static String line(String name, Optional<String> value) {
-        return value.map(text -> name + " = " + ValuePrinter.quote(text) + "\n").orElse("");
+        return value.map(text -> name + " = " + HclLiterals.string(text) + "\n").orElse("");
     }
 
     /** Returns the endpoint that {@link #text} describes. */

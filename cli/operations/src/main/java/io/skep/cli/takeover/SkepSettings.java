@@ -11,6 +11,7 @@ import io.skep.plans.provider.terraform.TerraformDirectory;
 import io.skep.plans.provider.terraform.TerraformState;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
@@ -211,7 +212,7 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes, 
                         .flatMap(attribute -> attribute
                                 .getValue()
                                 .filter(text -> !text.isEmpty())
-                                .map(text -> attribute.getKey() + " = " + ValuePrinter.quote(text) + "\n")
+                                .map(text -> attribute.getKey() + " = " + HclLiterals.string(text) + "\n")
                                 .stream())
                         .collect(Collectors.joining("", type + " {\n", "}\n"));
     }

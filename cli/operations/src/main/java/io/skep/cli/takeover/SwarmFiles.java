@@ -13,9 +13,9 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.adopt.AdoptedTopology;
 import io.skep.swarm.adopt.HostBlockEditor;
 import io.skep.swarm.adopt.LiveSwarm;
@@ -118,7 +118,7 @@ public record SwarmFiles(
         for (AdoptedResource object : found.objects()) {
             Address owner = owners.get(asProviderObject(object));
             if (owner != null) {
-                names.put(object.address(), owner + ".name");
+                names.put(object.address(), owner.reference() + ".name");
             }
         }
         return names;
@@ -138,7 +138,7 @@ public record SwarmFiles(
                     && text.length() >= MIN_SECRET_LENGTH
                     && stored.spec().get(name) instanceof Value.Nothing
                     && !OpaqueValues.containsSecret(stored.spec())) {
-                references.putIfAbsent(text, stored.address() + "." + name);
+                references.putIfAbsent(text, stored.address().reference() + "." + name);
             }
         });
         return references;
@@ -163,7 +163,7 @@ public record SwarmFiles(
         return GeneratedFiles.format(
                 VARIABLES,
                 variables.entrySet().stream()
-                        .map(variable -> variable.getKey() + " = " + ValuePrinter.quote(variable.getValue()) + "\n")
+                        .map(variable -> variable.getKey() + " = " + HclLiterals.string(variable.getValue()) + "\n")
                         .collect(Collectors.joining(
                                 "", "# Secrets of the adopted swarm. Keep this file out of version control.\n", "")));
     }

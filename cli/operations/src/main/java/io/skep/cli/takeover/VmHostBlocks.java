@@ -9,6 +9,7 @@ import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
@@ -123,12 +124,7 @@ public final class VmHostBlocks {
     }
 
     private static String reference(List<Address> levels) {
-        return levels.stream()
-                .map(level -> level.block()
-                        + level.key()
-                                .map(key -> "[" + key.replace("${", "$${").replace("%{", "%%{") + "]")
-                                .orElse(""))
-                .collect(Collectors.joining("."));
+        return levels.stream().map(Address::reference).collect(Collectors.joining("."));
     }
 
     /** Adds one block for the whole group, if it has every instance of its VMs' block, and their settings read alike. */
@@ -203,7 +199,7 @@ public final class VmHostBlocks {
                 .findFirst()
                 .ifPresent(address -> notes.add("A successor of " + vm(match)
                         + " starts with another address than the one it keeps. Set the address of " + host + " to "
-                        + address.expression(address.resource().toString()) + "."));
+                        + address.expression(address.resource().reference()) + "."));
         if (advertisesOther(match, match.addresses().getFirst())
                 && attributesWith(match, List.of(match.node().address())).isEmpty()) {
             notes.add(host + " is in the swarm as " + match.node().address() + ", which no attribute of " + vm(match)
@@ -228,7 +224,7 @@ public final class VmHostBlocks {
         List<ObjectAddress> addresses = attributesWith(match, match.addresses());
         return addresses.isEmpty()
                 ? List.of(text.apply(
-                        ValuePrinter.quote(match.addresses().getFirst()),
+                        HclLiterals.string(match.addresses().getFirst()),
                         match.addresses().getFirst()))
                 : addresses.stream()
                         .map(address -> text.apply(address.expression(vm), address.ip()))

@@ -1,7 +1,7 @@
 package io.skep.drivers.generic.inventory;
 
 import io.skep.drivers.generic.sshconfig.SshDestination;
-import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.HclLiterals;
 import java.util.Optional;
 
 /**
@@ -55,6 +55,6 @@ public record InventoryHost(
     }
 
     private static String attribute(String name, Optional<String> value) {
-        return value.map(text -> name + " = " + ValuePrinter.quote(text) + "\n").orElse("");
+        return value.map(text -> name + " = " + HclLiterals.string(text) + "\n").orElse("");
     }
 }

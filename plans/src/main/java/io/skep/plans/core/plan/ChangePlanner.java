@@ -256,8 +256,8 @@ final class ChangePlanner {
                                     .map(reason -> "It cannot be moved, because " + reason
                                             + ". To keep it, declare it as " + former + " again. To replace it, give "
                                             + address + " another name.")
-                                    .orElse("To keep it, add the block moved { from = " + former + "  to = " + address
-                                            + " }."))));
+                                    .orElse("To keep it, add the block moved { from = " + former.reference() + "  to = "
+                                            + address.reference() + " }."))));
                 });
     }
 

@@ -3,9 +3,9 @@ package io.skep.plans.provider.object;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,12 +75,8 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
         switch (value) {
             case Value.Masked masked -> collect(resource, path, StoredSecret.content(masked), true, found);
             case Entries(var entries) ->
-                entries.forEach((key, part) -> collect(
-                        resource,
-                        path + (ValuePrinter.isIdentifier(key) ? "." + key : "[" + ValuePrinter.quote(key) + "]"),
-                        part,
-                        sensitive,
-                        found));
+                entries.forEach(
+                        (key, part) -> collect(resource, path + HclLiterals.access(key), part, sensitive, found));
             case Value.Items(var items) ->
                 IntStream.range(0, items.size())
                         .forEach(index ->

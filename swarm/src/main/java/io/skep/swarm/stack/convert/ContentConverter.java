@@ -1,11 +1,11 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
-import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.secret.ContentKind;
@@ -60,7 +60,7 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
             reportError("is not UTF-8 text, which a build secret must be.", secret.keyRange("file"));
         }
         Source source =
-                new Source("sensitive(base64decode(filebase64(" + ValuePrinter.quote(file.get()) + ")))", Entries.NONE);
+                new Source("sensitive(base64decode(filebase64(" + HclLiterals.string(file.get()) + ")))", Entries.NONE);
         return text.map(content -> new Secret(Values.text(content), source));
     }
 
@@ -75,7 +75,7 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
             return true;
         }
         Value base64 = Values.text(Base64.getEncoder().encodeToString(bytes.get()));
-        Source source = new Source("sensitive(filebase64(" + ValuePrinter.quote(file) + "))", Entries.NONE);
+        Source source = new Source("sensitive(filebase64(" + HclLiterals.string(file) + "))", Entries.NONE);
         draft.put("base64", kind == ContentKind.SECRET ? new Secret(base64, source) : base64, "file", keyLocation);
         return true;
     }

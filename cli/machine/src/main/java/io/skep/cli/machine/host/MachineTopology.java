@@ -2,6 +2,7 @@ package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.text.value.HclLiterals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,8 +44,8 @@ public record MachineTopology(
 
     private Map<String, @Nullable Object> tlsBlock() {
         Map<String, @Nullable Object> ca = new LinkedHashMap<>();
-        ca.put("certificate", "${file(" + quote(caFiles.getFirst()) + ")}");
-        ca.put("key", "${sensitive(file(" + quote(caFiles.getLast()) + "))}");
+        ca.put("certificate", "${file(" + HclLiterals.string(caFiles.getFirst().toString()) + ")}");
+        ca.put("key", "${sensitive(file(" + HclLiterals.string(caFiles.getLast().toString()) + "))}");
         Map<String, @Nullable Object> tls = new LinkedHashMap<>();
         tls.put("clients", List.of());
         tls.put("ca", ca);
@@ -56,15 +57,17 @@ public record MachineTopology(
 
     private Map<String, @Nullable Object> hostBlock() {
         Map<String, @Nullable Object> generic = new LinkedHashMap<>();
-        generic.put("address", escape(access.address()));
-        generic.put("user", escape(access.user()));
+        generic.put("address", HclLiterals.template(access.address()));
+        generic.put("user", HclLiterals.template(access.user()));
         generic.put("port", access.port());
         if (!access.key().isEmpty()) {
-            generic.put("key", escape(access.key()));
+            generic.put("key", HclLiterals.template(access.key()));
         }
-        generic.put("known_hosts", escape(directory.resolve("known_hosts").toString()));
+        generic.put(
+                "known_hosts",
+                HclLiterals.template(directory.resolve("known_hosts").toString()));
         Map<String, @Nullable Object> host = new LinkedHashMap<>();
-        host.put("name", escape(machine.name()));
+        host.put("name", HclLiterals.template(machine.name()));
         // The host already exists at this point, so the generic driver adopts it, whichever driver created it.
         host.put("driver", Map.of("generic", generic));
         host.put("engine", engineBlock());
@@ -138,7 +141,7 @@ public record MachineTopology(
         if (map.get(name) instanceof List<?> existing) {
             merged.addAll(existing);
         }
-        values.forEach(value -> merged.add(escape(value)));
+        values.forEach(value -> merged.add(HclLiterals.template(value)));
         if (!merged.isEmpty()) {
             map.put(name, merged);
         }
@@ -146,23 +149,15 @@ public record MachineTopology(
 
     private static @Nullable Object escapeAll(@Nullable Object value) {
         return switch (value) {
-            case String text -> escape(text);
+            case String text -> HclLiterals.template(text);
             case List<?> list -> list.stream().map(MachineTopology::escapeAll).toList();
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> escaped = new LinkedHashMap<>();
-                map.forEach((name, element) -> escaped.put(String.valueOf(name), escapeAll(element)));
+                map.forEach(
+                        (name, element) -> escaped.put(HclLiterals.template(String.valueOf(name)), escapeAll(element)));
                 yield escaped;
             }
             case null, default -> value;
         };
-    }
-
-    /** Escapes template sequences, so that no part of the string is evaluated as an expression. */
-    private static String escape(String text) {
-        return text.replace("${", "$${").replace("%{", "%%{");
-    }
-
-    private static String quote(Path path) {
-        return "\"" + escape(path.toString().replace("\\", "\\\\").replace("\"", "\\\"")) + "\"";
     }
 }
