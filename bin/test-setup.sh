@@ -146,6 +146,18 @@ ready_opentofu() {
     fi
 }
 
+# Terraform, with whose results the recorded ones of the language are compared, and whose states skep takes over.
+ready_terraform() {
+    local directory=${home:?}/target/terraform
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program terraform-1.15.5-h76a2195_0 d44ba975db5801a2e841c0aebfc1d6743c7010450ab38d196a259102e9cb7c1e "27 MB" "$directory" terraform
+    else
+        command -v terraform >/dev/null 2>&1 || stop "the tests need terraform. Install Terraform 1.15."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v terraform)" "$directory/bin/terraform"
+    fi
+}
+
 ready_name_server() {
     # Only root has named on the PATH.
     PATH=$PATH:/usr/sbin
@@ -200,6 +212,7 @@ prepare_area() {
         prepare_area clouds
         ready_providers dns postgresql docker aws
         ready_opentofu
+        ready_terraform
         ready_name_server
         ;;
     systems)

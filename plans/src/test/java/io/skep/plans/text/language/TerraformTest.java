@@ -1,34 +1,33 @@
 package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the {@code terraform} on the PATH and compares its results with the corpus that {@link ConsoleTest} uses. If
- * Terraform is missing or has another version, the tests print a notice and are skipped.
- */
+/** Runs Terraform, and compares its results with the corpus that {@link ConsoleTest} uses. */
+@Tag("slow")
+@Tag("providers")
 class TerraformTest {
 
-    private static final String VERSION = "Terraform v1.11.";
+    private static final Path TERRAFORM = Path.of(System.getProperty("skep.home"), "target/terraform/bin/terraform");
     private static final int BATCH_SIZE = 100;
     private static final Set<String> NON_SYNTAX_ERRORS = Set.of("Unsupported argument", "Unsupported block type");
 
@@ -40,22 +39,30 @@ class TerraformTest {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.loadMatching("console.txt"));
         all.addAll(Corpus.loadDifferences("differences.txt"));
         assertThat(all).isNotEmpty();
-        assumeTerraform(all.size() + " expressions");
         copyFiles();
         List<Corpus.Entry> batchable = all.stream()
                 .filter(entry -> !entry.terraform().equals(Corpus.STATIC) && !needsSeparateRun(entry.terraform()))
                 .toList();
+        List<String> mismatches = new ArrayList<>();
         for (int from = 0; from < batchable.size(); from += BATCH_SIZE) {
             List<Corpus.Entry> batch = batchable.subList(from, Math.min(batchable.size(), from + BATCH_SIZE));
-            assertThat(evaluateBatch(batch))
-                    .isEqualTo(batch.stream().map(Corpus.Entry::terraform).toList());
+            List<String> results = evaluateBatch(batch);
+            for (int index = 0; index < batch.size(); index++) {
+                mismatch(batch.get(index), results.get(index)).ifPresent(mismatches::add);
+            }
         }
         for (Corpus.Entry entry :
                 all.stream().filter(item -> needsSeparateRun(item.terraform())).toList()) {
-            assertThat(runConsole("jsonencode(" + entry.expression() + ")"))
-                    .as(entry.expression())
-                    .isEqualTo(entry.terraform());
+            mismatch(entry, runConsole("jsonencode(" + entry.expression() + ")"))
+                    .ifPresent(mismatches::add);
         }
+        assertThat(mismatches).isEmpty();
+    }
+
+    private static Optional<String> mismatch(Corpus.Entry entry, String result) {
+        return result.equals(entry.terraform())
+                ? Optional.empty()
+                : Optional.of(entry.expression() + " gives " + result + " instead of " + entry.terraform());
     }
 
     @Test
@@ -63,7 +70,6 @@ class TerraformTest {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.loadMatching("files.txt"));
         all.addAll(Corpus.loadDifferences("files-differences.txt"));
         assertThat(all).isNotEmpty();
-        assumeTerraform(all.size() + " files");
         for (int number = 0; number < all.size(); number++) {
             String text = all.get(number).expression().replace('¶', '\n');
             Files.writeString(directory.resolve("f%04d.tf".formatted(number)), text);
@@ -108,23 +114,9 @@ class TerraformTest {
         return runTerraform(expression + "\n", "console").strip();
     }
 
-    private void assumeTerraform(String subject) throws Exception {
-        boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(path -> Files.isExecutable(Path.of(path, "terraform")));
-        String version =
-                isInstalled ? runTerraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
-        boolean isExpectedVersion = version.startsWith(VERSION);
-        System.out.println("TerraformTest: " + subject
-                + (isExpectedVersion
-                        ? " compared with "
-                        : " NOT compared with Terraform, only with its recorded results: ")
-                + version);
-        assumeTrue(isExpectedVersion, "put " + VERSION + "x on the PATH to verify the recorded results");
-    }
-
     private String runTerraform(String input, String... args) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Stream.concat(Stream.of("terraform"), Stream.of(args)).toList())
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(TERRAFORM.toString()), Stream.of(args))
+                        .toList())
                 .directory(directory.toFile())
                 .redirectError(directory.resolve("errors").toFile());
         builder.environment().put("CHECKPOINT_DISABLE", "1");
