@@ -5,6 +5,8 @@ import static io.skep.cli.FakeModuleRegistry.zip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
+import io.skep.cli.components.Components;
+import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -333,5 +335,30 @@ class RegistryModulesTest {
         assertInstalls("green in .terraform/modules/m");
         succeed("init", "-upgrade");
         assertThat(succeed("plan")).contains("blue in .skep/modules/");
+    }
+
+    @Test
+    void a_provisioner_of_a_downloaded_module_gets_advice_that_its_caller_can_follow() throws IOException {
+        registry.publish("team/join/any", "1.0.0", Map.of("main.tf", """
+                resource "terraform_data" "join" {
+                  provisioner "local-exec" { command = "docker swarm join" }
+                }
+                """));
+        Path directory = Files.createDirectory(root.resolve("terraform"));
+        Files.writeString(directory.resolve("main.tf"), block("nodes", "team/join/any", "1.0.0"));
+        Files.writeString(
+                directory.resolve("terraform.tfstate"), "{\"version\": 4, \"serial\": 1, \"lineage\": \"first\"}");
+        CommandRunner skep = new CommandRunner(
+                directory,
+                Map.of("HOME", root.toString(), "SKEP_MODULE_MIRROR", "http://" + registry.host()),
+                new FakePace(),
+                Components::real);
+
+        assertThat(skep.output(0, "adopt", "-terraform=."))
+                .contains(
+                        "A provisioner of module.nodes.terraform_data.join forms the swarm",
+                        "module.nodes is downloaded")
+                .doesNotContain("The provisioner at");
+        assertThat(skep.output(1, "plan").replaceAll("[\\s│]+", " ")).contains("make the copy the source");
     }
 }

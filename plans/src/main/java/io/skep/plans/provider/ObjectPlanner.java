@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -175,7 +176,7 @@ final class ObjectPlanner {
         return decision(
                 new Change.Replace(
                         address,
-                        view.shown(prior.value()),
+                        SkipDestroy.set(view.shown(prior.value()), SkipDestroy.isIn(address, question.spec())),
                         view.shown(planned),
                         ObjectView.differences(before, view.of(planned), forcing),
                         question.lifecycle().createBeforeDestroy(),

@@ -1,6 +1,7 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.ProviderSource;
@@ -75,7 +76,8 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
     }
 
     static Value config(TypeSchema type, Entries spec) {
-        return ConfigValues.convert(type.block(), spec.with(ProviderSpec.PROVIDER, Value.NOTHING), "");
+        return ConfigValues.convert(
+                type.block(), SkipDestroy.set(spec.with(ProviderSpec.PROVIDER, Value.NOTHING), false), "");
     }
 
     ObjectView view(Entries... specs) {

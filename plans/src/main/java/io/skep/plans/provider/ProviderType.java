@@ -61,7 +61,9 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return List.of(new DestroyObject(delete.address()));
+        return context.change(delete.address()) instanceof Change.Replace replace && replace.forgetsOld()
+                ? List.of()
+                : List.of(new DestroyObject(delete.address()));
     }
 
     @Override

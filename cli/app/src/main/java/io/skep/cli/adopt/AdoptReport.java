@@ -39,6 +39,12 @@ public record AdoptReport(SwarmFiles files) {
                     .append(SwarmFiles.VARIABLES)
                     .append(" sets the variables, in clear. .gitignore lists it.\n");
         }
+        if (!files.literalAddresses().isEmpty()) {
+            text.append(
+                    "\nAddresses of VMs, written as text. Put the reference in its place, or it goes stale when the VM is replaced:\n");
+            files.literalAddresses()
+                    .forEach(line -> text.append("  ").append(line).append('\n'));
+        }
         List<String> notAdopted = notAdopted();
         if (!notAdopted.isEmpty()) {
             text.append("\nNot added to the topology, and left unchanged:\n");

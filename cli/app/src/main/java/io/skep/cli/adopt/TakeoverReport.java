@@ -2,8 +2,8 @@ package io.skep.cli.adopt;
 
 import io.skep.cli.takeover.SwarmFiles;
 import io.skep.cli.takeover.VmHostBlocks;
+import io.skep.plans.provider.terraform.Retirement;
 import io.skep.plans.provider.terraform.TerraformState;
-import io.skep.plans.provider.terraform.TerraformStateCheck;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import java.util.ArrayList;
@@ -60,6 +60,13 @@ public final class TakeoverReport {
         beforeReplacement.addAll(engineSettings);
     }
 
+    /** Adds the lines only if this run has written the host blocks. */
+    public void addBlocksWithoutVms(List<String> lines) {
+        if (!matches.isEmpty()) {
+            beforeReplacement.addAll(lines);
+        }
+    }
+
     public void addSwarm(SwarmFiles files) {
         swarm = "\n" + new AdoptReport(files).text();
     }
@@ -92,14 +99,14 @@ public final class TakeoverReport {
                 + section(
                         "Remove these before a VM is replaced or added (a change that would run a provisioner is refused)",
                         buildSteps)
-                + section("Before a VM is replaced", beforeReplacement)
+                + section("Before a VM is replaced or added", beforeReplacement)
                 + section("Notes", notes)
                 + section(
                                 "Nothing was changed on any host. Next",
                                 List.of(
                                         "1. " + program + " plan",
                                         "2. " + program + " apply",
-                                        "3. " + TerraformStateCheck.RETIRE))
+                                        "3. " + Retirement.ADVICE))
                         .stripTrailing();
     }
 

@@ -41,13 +41,15 @@ import java.util.stream.Stream;
  * @param edits the new text of each file whose host blocks get an engine and a node
  * @param variables the values that look like secrets, by the name of the variable that stands for each
  * @param secrets a line for each value that gave way to a variable or a reference
+ * @param literalAddresses a line for each field that has the address of a VM as text
  */
 public record SwarmFiles(
         LiveSwarm live,
         String topology,
         SortedMap<String, String> edits,
         SortedMap<String, String> variables,
-        List<String> secrets) {
+        List<String> secrets,
+        List<String> literalAddresses) {
 
     public static final String HOSTS = "hosts.hcl";
 
@@ -83,10 +85,11 @@ public record SwarmFiles(
                 text -> !redactor.redactOwn(text).equals(text),
                 name -> sources.stream()
                         .anyMatch(file -> file.text().matches("(?s).*variable\\s+\"?" + name + "\\b.*")));
+        List<AdoptedResource> adopted = found.objects().stream()
+                .filter(object -> !owners.containsKey(asProviderObject(object)))
+                .toList();
         LiveSwarm live = found.withObjects(
-                secrets.extract(found.objects().stream()
-                        .filter(object -> !owners.containsKey(asProviderObject(object)))
-                        .toList()),
+                secrets.extract(adopted),
                 found.objects().stream()
                         .filter(object -> owners.containsKey(asProviderObject(object)))
                         .map(object -> object.address() + " stays with " + owners.get(asProviderObject(object)))
@@ -110,7 +113,8 @@ public record SwarmFiles(
                 new AdoptedTopology(live, secrets.variables().keySet(), imports, namesOf(found, owners)).render(),
                 new HostBlockEditor(live.hostBlocks()).edit(sources),
                 secrets.variables(),
-                secrets.replaced());
+                secrets.replaced(),
+                LiteralAddresses.in(adopted, state));
     }
 
     private static Map<Address, String> namesOf(LiveSwarm found, Map<String, Address> owners) {

@@ -1,11 +1,17 @@
 package io.skep.cli.takeover;
 
+import io.skep.plans.core.config.DeclaredBlock;
+import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.source.ModuleCache;
+import io.skep.plans.core.diff.Provisioners;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.terraform.TakenObjects;
 import io.skep.plans.resource.Address;
@@ -66,18 +72,49 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
 
     /** Returns a line for each provisioner, and for the user data of each block that touches Docker. */
     public List<String> buildSteps() {
-        Stream<String> provisioners = planned.topology().directives().provisioners().stream()
-                .map(provisioner -> "The provisioner at " + provisioner.range() + " "
-                        + describe(withScripts(provisioner.range()))
-                                .orElse("is replaced by host settings or a hook, if you still need it")
-                        + ".");
+        Stream<String> provisioners =
+                planned.topology().directives().provisioners().stream().map(this::describe);
         Stream<String> userData = planned.topology().resources().values().stream()
                 .filter(resource -> Kinds.isProviderResource(resource.address().kind()))
                 .flatMap(resource -> describe(
                         userData("", planned.values().apply(resource.spec())).collect(Collectors.joining("\n")))
-                        .map(text -> "The user data at " + resource.location() + " " + text + ".")
+                        .map(text -> "The user data " + placeOf(resource) + " " + text + ".")
                         .stream());
         return Stream.concat(provisioners, userData).distinct().toList();
+    }
+
+    private String describe(Directives.Provisioner provisioner) {
+        String purpose = describe(withScripts(provisioner.range()))
+                .orElse("is replaced by host settings or a hook, if you still need it");
+        return Provisioners.removalAdvice(provisioner)
+                .map(advice -> "A provisioner of " + withoutKeys(provisioner.block()) + " " + purpose + ". " + advice)
+                .orElse("The provisioner at " + provisioner.range() + " " + purpose + ".");
+    }
+
+    /** Returns a line for each block of VMs that has no instances. No node tells which role its VMs would have. */
+    public List<String> blocksWithoutVms() {
+        Set<Address> declared = planned.topology().resources().keySet();
+        return planned.topology().directives().blocks().stream()
+                .map(DeclaredBlock::address)
+                .filter(ObjectAddress::isVm)
+                .map(TakeoverNotes::withoutKeys)
+                .distinct()
+                .filter(block -> declared.stream().noneMatch(Address.parse(block)::includes))
+                .map(block ->
+                        block + " has no instances, so it got no host block, and its VMs would not join the swarm."
+                                + " If they are to be nodes, write a host block for them before you add one.")
+                .toList();
+    }
+
+    /** A downloaded file may not be edited, but its module takes the user data from its caller as a rule. */
+    private static String placeOf(Resource resource) {
+        return resource.location().startsWith(ModuleCache.DIRECTORY + "/")
+                ? "that the downloaded module gives " + withoutKeys(resource.address())
+                : "at " + resource.location();
+    }
+
+    private static String withoutKeys(Address address) {
+        return address.levels().stream().map(level -> level.block().toString()).collect(Collectors.joining("."));
     }
 
     private static Optional<String> describe(String script) {

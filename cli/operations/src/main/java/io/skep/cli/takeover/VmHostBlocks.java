@@ -60,6 +60,10 @@ public final class VmHostBlocks {
                 .forEach((block, group) -> {
                     if (!addRepeated(block, group)) {
                         group.forEach(this::addSingle);
+                        if (!vm(group.getFirst()).toString().equals(block)) {
+                            notes.add("Each node of " + block + " has a host block of its own. A further VM joins the"
+                                    + " swarm only if you write one for it.");
+                        }
                     }
                 });
         matches.stream().filter(match -> match.resource().isEmpty()).forEach(match -> {

@@ -8,17 +8,38 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A user's Terraform directory, in which the real OpenTofu and the installed skep run with one filesystem mirror. */
+/** A user's Terraform directory, in which the real OpenTofu or Terraform and the installed skep run with one filesystem mirror. */
 final class TerraformDirectory {
 
     private static final Path TARGET = Path.of(System.getProperty("skep.home"), "target");
 
+    /** The program that owns the directory before skep does. */
+    enum Tool {
+        OPENTOFU("providers/bin/tofu", "registry.opentofu.org"),
+        TERRAFORM("terraform/bin/terraform", "registry.terraform.io");
+
+        private final String program;
+        private final String registry;
+
+        Tool(String program, String registry) {
+            this.program = program;
+            this.registry = registry;
+        }
+
+        /** Returns OpenTofu, unless the tests run with {@code -Dskep.tool=terraform}. */
+        static Tool selected() {
+            return valueOf(System.getProperty("skep.tool", "opentofu").toUpperCase(Locale.ROOT));
+        }
+    }
+
+    private final Tool tool;
     private final Path root;
     private final Path directory;
     private final Map<String, String> environment = new TreeMap<>();
@@ -26,6 +47,11 @@ final class TerraformDirectory {
 
     /** Creates an empty directory under {@code root}. Providers are named by their source, such as {@code hashicorp/tls}. */
     TerraformDirectory(Path root, String name, List<String> providers) throws IOException {
+        this(root, name, providers, Tool.selected());
+    }
+
+    TerraformDirectory(Path root, String name, List<String> providers, Tool tool) throws IOException {
+        this.tool = tool;
         this.root = root;
         directory = Files.createDirectory(root.resolve(name));
         Path mirror = root.resolve("mirror");
@@ -41,16 +67,17 @@ final class TerraformDirectory {
         environment.put("SKEP_PLUGIN_DIR", mirror.toString());
         environment.put("SKEP_STATE_PASSPHRASE", "a state that came from OpenTofu");
         environment.put("XDG_CACHE_HOME", root.resolve("cache").toString());
+        environment.put("CHECKPOINT_DISABLE", "1");
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
     }
 
     /** conda-forge files every provider under hashicorp in Terraform's registry, which is not where a user's source points. */
-    private static void addToMirror(Path mirror, String source) throws IOException {
+    private void addToMirror(Path mirror, String source) throws IOException {
         Path type = Path.of(source).getFileName();
         Path versions = TARGET.resolve(source.equals("hashicorp/aws") ? "providers-aws" : "providers")
                 .resolve("plugins/registry.terraform.io/hashicorp")
                 .resolve(type);
-        Path link = mirror.resolve("registry.opentofu.org").resolve(source);
+        Path link = mirror.resolve(tool.registry).resolve(source);
         try (Stream<Path> platforms =
                 Files.find(versions, 2, (path, _) -> versions.relativize(path).getNameCount() == 2)) {
             for (Path platform : platforms.toList()) {
@@ -65,9 +92,16 @@ final class TerraformDirectory {
         return directory;
     }
 
-    /** Runs OpenTofu, expects success, and returns the output. */
+    /** Runs the tool, expects success, and returns the output. */
     String tofu(String... args) throws InterruptedException {
         return tofuIn(directory, args);
+    }
+
+    /** Runs the tool, expects it to fail, and returns the output. */
+    String refusalOf(String... args) throws InterruptedException {
+        Result result = new LocalCommand(directory, environment, toolCommand(args)).run();
+        assertThat(result.exitCode()).as(result.text()).isOne();
+        return result.text();
     }
 
     /** Runs skep, expects an exit code, and returns the output. */
@@ -86,7 +120,7 @@ final class TerraformDirectory {
     }
 
     /**
-     * Goes back to OpenTofu in a copy of the directory, and asserts that it has nothing to do. Its {@code state push} takes only
+     * Goes back to the tool in a copy of the directory, and asserts that it has nothing to do. Its {@code state push} takes only
      * a state with the original lineage and a serial that is not lower.
      */
     void assertWayBackIsOpen() throws IOException, InterruptedException {
@@ -143,10 +177,14 @@ final class TerraformDirectory {
     }
 
     private String tofuIn(Path workingDirectory, String... args) throws InterruptedException {
+        return succeed(workingDirectory, toolCommand(args));
+    }
+
+    private List<String> toolCommand(String... args) {
         List<String> command = new ArrayList<>();
-        command.add(TARGET.resolve("providers/bin/tofu").toString());
+        command.add(TARGET.resolve(tool.program).toString());
         command.addAll(List.of(args));
-        return succeed(workingDirectory, command);
+        return command;
     }
 
     private String succeed(Path workingDirectory, List<String> command) throws InterruptedException {

@@ -160,4 +160,26 @@ class TargetsTest {
                 .contains("service.web (rolling update: networks)");
         project.assertNoChanges();
     }
+
+    @Test
+    void an_output_that_needs_a_resource_which_is_left_out_keeps_its_value() throws IOException {
+        project.write(object("a", "a") + "output \"names\" { value = [fake_object.a.name] }\n")
+                .apply();
+        project.write(object("a", "a") + object("b", "b") + object("c", "c") + """
+                output "names" { value = [fake_object.a.name, fake_object.c.id] }
+                output "ids" { value = { b = fake_object.b.id, c = fake_object.c.id } }
+                output "b" { value = fake_object.b.id }
+                """);
+
+        String applied = project.apply("-target=fake_object.b");
+
+        assertThat(applied.substring(applied.lastIndexOf("Outputs:")))
+                .contains("names = [\"a\"]", "b = ")
+                .doesNotContain("known after apply", "ids");
+        assertThat(project.apply("-target=fake_object.b"))
+                .contains("No changes.")
+                .doesNotContain("known after apply");
+        project.apply();
+        assertThat(project.run(0, "output")).contains("ids = {");
+    }
 }

@@ -282,4 +282,54 @@ class TerraformFilesTest {
         assertThat(project.run(0, "apply", "next.plan")).contains("same = true").doesNotContain("amber7");
         project.assertNoChanges();
     }
+
+    @Test
+    void the_syntax_of_terraform_1_15_and_opentofu_1_12_works() throws IOException {
+        project.write("main.tf", """
+                language {
+                  compatible_with { opentofu = ">= 1.12" }
+                }
+                variable "port" {
+                  const   = true
+                  default = 80
+                }
+                resource "fake_object" "a" { name = "a" }
+                output "server" {
+                  type  = object({ id = string, port = string, tls = optional(bool, true) })
+                  value = { id = fake_object.a.id, port = var.port, dropped = 1 }
+                }
+                output "secret" {
+                  type      = string
+                  value     = var.port
+                  sensitive = true
+                }
+                """)
+                .write("more.tf.json", "{\"language\": {\"compatible_with\": {\"opentofu\": \">= 1.12\"}}}");
+
+        project.apply();
+
+        assertThat(project.run(0, "output"))
+                .contains("port = \"80\"", "tls = true", "(sensitive")
+                .doesNotContain("dropped");
+        project.assertNoChanges();
+        project.write("main.tf", "output \"port\" {\ntype = number\nvalue = \"http\"\n}\n");
+        assertThat(project.run(1, "validate")).contains("output.port", "number");
+    }
+
+    @Test
+    void empty_lists_and_maps_are_listed_among_the_outputs() throws IOException {
+        project.write("main.tf", """
+                output "spare" { value = [] }
+                output "tags" { value = {} }
+                output "zones" { value = [{ ips = [] }] }
+                """);
+
+        String applied = project.apply();
+
+        assertThat(List.of(
+                        applied.substring(applied.lastIndexOf("Outputs:")),
+                        project.run(0, "output"),
+                        project.run(0, "show")))
+                .allSatisfy(text -> assertThat(text).contains("spare = []", "tags = {}", "ips = []"));
+    }
 }

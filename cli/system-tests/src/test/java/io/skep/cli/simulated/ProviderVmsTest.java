@@ -277,4 +277,15 @@ class ProviderVmsTest extends ProviderVmsFixture {
         assertThat(away()).containsExactly("echo");
         assertThat(world.engineRuns("foxtrot")).isTrue();
     }
+
+    @Test
+    void a_replaced_vm_with_destroy_false_leaves_the_swarm_in_its_turn_and_is_not_destroyed() throws IOException {
+        edit("memory   = 1", "memory = 1\nlifecycle { destroy = false }");
+
+        succeed("apply", "-auto-approve", "-replace=fake_vm.all[\"delta\"]");
+
+        assertThat(changes).containsExactly("create delta without [delta]");
+        assertThat(away()).isEmpty();
+        assertThat(succeed("plan")).contains("No changes.");
+    }
 }

@@ -269,7 +269,9 @@ class TakenSwarmTest extends ProviderVmsFixture {
         assertThat(directory.resolve("hosts.hcl")).doesNotExist();
 
         assertThat(adopt(0, "-match=echo=skip"))
-                .contains("These are not hosts, so they change without a drain: fake_vm.all[\"echo\"]");
+                .contains(
+                        "These are not hosts, so they change without a drain: fake_vm.all[\"echo\"]",
+                        "Each node of fake_vm.all has a host block of its own");
 
         assertOnlyImports();
         assertThat(read("hosts.hcl")).contains("host \"all-delta\"").doesNotContain("for_each");
@@ -300,5 +302,63 @@ class TakenSwarmTest extends ProviderVmsFixture {
         succeed("adopt");
 
         assertOnlyImports();
+    }
+
+    @Test
+    void names_the_blocks_of_vms_that_get_no_host_block_for_want_of_instances() throws IOException {
+        Files.createDirectory(directory.resolve("pool"));
+        Files.writeString(directory.resolve("pool/main.tf"), """
+                terraform {
+                  required_providers {
+                    fake = { source = "example/fake" }
+                  }
+                }
+                variable "size" {}
+                resource "fake_vm" "node" {
+                  count = var.size
+                  name  = "node"
+                }
+                """);
+        Files.writeString(directory.resolve("main.tf"), CONFIGURATION + """
+                resource "fake_vm" "managers" {
+                  count = 0
+                  name  = "manager"
+                }
+                module "empty" {
+                  source = "./pool"
+                  size   = 0
+                }
+                module "unused" {
+                  source = "./pool"
+                  count  = 0
+                  size   = 1
+                }
+                """);
+
+        assertThat(adopt(0))
+                .contains(
+                        "fake_vm.managers has no instances, so it got no host block",
+                        "module.empty.fake_vm.node has no instances",
+                        "module.unused.fake_vm.node has no instances")
+                .doesNotContain("fake_vm.all has no instances");
+    }
+
+    @Test
+    void names_the_fields_that_have_the_address_of_a_vm() {
+        ObjectNode service = EngineJson.object().put("Name", "side");
+        service.withObject("/Mode/Replicated").put("Replicas", 1);
+        ObjectNode container = service.withObject("/TaskTemplate/ContainerSpec").put("Image", "side:1");
+        container
+                .putArray("Env")
+                .add("DB_URL=postgres://app:hunter2x@" + addressOf("delta") + ":5432/app")
+                .add("OTHER=" + addressOf("delta") + "99");
+        container.putArray("Args").add("--peer=" + addressOf("echo"));
+        world.swarms().iterator().next().makeByHand("services", service);
+
+        assertThat(adopt(0))
+                .contains(
+                        "service.side: env.DB_URL has the value of fake_vm.all[\"delta\"].ip",
+                        "service.side: args has the value of fake_vm.all[\"echo\"].ip")
+                .doesNotContain("env.OTHER has", "hunter2");
     }
 }

@@ -21,9 +21,11 @@ import java.util.function.Function;
  * @param address one instance of the block. Where a key is missing, at any level, it stands for every instance.
  * @param name the value of its {@code name} attribute, if its resources are named after that. {@code *} matches any text.
  * @param preventDestroy the value of {@code prevent_destroy}. It may depend on {@link #keyOf} values.
+ * @param skipsDestroy whether it sets {@code destroy = false}
  * @param location the source location of its {@code lifecycle} block
  */
-public record DeclaredBlock(Address address, BlockType type, Value name, Value preventDestroy, String location) {
+public record DeclaredBlock(
+        Address address, BlockType type, Value name, Value preventDestroy, boolean skipsDestroy, String location) {
     /** Orders blocks whose claims may overlap: a known name, then a label, the longer first, then an unknown name. */
     public static final Comparator<DeclaredBlock> BY_PRECEDENCE = Comparator.<DeclaredBlock, Boolean>comparing(
                     block -> OpaqueValues.containsUnknown(block.name()))
@@ -72,6 +74,6 @@ public record DeclaredBlock(Address address, BlockType type, Value name, Value p
     }
 
     public DeclaredBlock withName(Value other) {
-        return new DeclaredBlock(address, type, other, preventDestroy, location);
+        return new DeclaredBlock(address, type, other, preventDestroy, skipsDestroy, location);
     }
 }

@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * @param lifecycles the lifecycle of each resource that has one
  * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
- * @param blocks the blocks that set {@code prevent_destroy} or generate resources. A resource belongs to the first that claims it.
+ * @param blocks the blocks that set {@code prevent_destroy} or {@code destroy = false}, or generate resources, and the providers'
+ *     blocks without instances. A resource belongs to the first that claims it.
  * @param generators for each generated resource, the block instance that declares it
  * @param formerMoves the {@code moved} blocks of modules, for the instances that there no longer are
  */

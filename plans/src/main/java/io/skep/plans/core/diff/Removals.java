@@ -1,7 +1,9 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -18,6 +20,9 @@ public record Removals(PlanInputs inputs) {
         if (removal.isPresent() && !inputs.options().isDestroy()) {
             return new Change.Forget(
                     address, "a removed block at " + removal.get().location() + " has destroy = false");
+        }
+        if (skipsDestroy(address, stored) && !(inputs.observed(address) instanceof Observed.Absent)) {
+            return new Change.Forget(address, "its lifecycle has destroy = false");
         }
         if (address.isDeposed()) {
             return planDeposed(address, stored);
@@ -39,6 +44,19 @@ public record Removals(PlanInputs inputs) {
                                 deleteReason + "; it is currently unreachable: " + cause
                                         + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
+    }
+
+    /** As in OpenTofu, either the block or the state can say so, and a {@code removed} block overrules both. */
+    private boolean skipsDestroy(Address address, ResourceState stored) {
+        Directives directives = inputs.directives();
+        boolean byBlock = directives.blocks().stream()
+                .filter(DeclaredBlock::skipsDestroy)
+                .anyMatch(block -> FormerAddresses.of(address.withoutDeposedSuffix(), directives).stream()
+                        .anyMatch(block.address()::includes));
+        return (byBlock || SkipDestroy.isIn(address, stored.spec()))
+                && directives.removals().stream()
+                        .noneMatch(
+                                removal -> removal.destroy() && removal.from().includes(address));
     }
 
     private Change planDeposed(Address address, ResourceState stored) {

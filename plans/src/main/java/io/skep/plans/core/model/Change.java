@@ -1,6 +1,7 @@
 package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
@@ -84,6 +85,11 @@ public sealed interface Change {
         /** Creates a destroy-then-create replacement that is forced by the differences. */
         public Replace(Address address, Entries before, Entries after, List<Difference> differences) {
             this(address, before, after, differences, false, Cause.DIFFERENCES);
+        }
+
+        /** Returns whether the old object is only forgotten. {@code before} then has the mark of {@link SkipDestroy}.  */
+        public boolean forgetsOld() {
+            return SkipDestroy.isIn(address, before);
         }
 
         @Override

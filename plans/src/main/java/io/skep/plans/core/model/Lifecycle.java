@@ -3,6 +3,7 @@ package io.skep.plans.core.model;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.stream.Stream;
@@ -100,5 +101,28 @@ public record Lifecycle(
     /** Returns a lifecycle that ignores the given attributes and has no other settings. */
     public Lifecycle withOnlyIgnored(boolean all, List<List<String>> paths) {
         return new Lifecycle(Values.bool(false), all, paths, false, List.of(), List.of(), List.of(), location);
+    }
+
+    /**
+     * The mark of {@code lifecycle { destroy = false }} in the spec of a provider's resource, whose object is then forgotten instead of
+     * destroyed. The state stores it with the spec, so that it outlasts the block, as OpenTofu's {@code skip_destroy} does.
+     */
+    public static final class SkipDestroy {
+
+        /** Terraform reserves this name, so no attribute has it. */
+        private static final String KEY = "lifecycle";
+
+        private static final Entries MARK = Entries.NONE.with("destroy", Values.bool(false));
+
+        private SkipDestroy() {}
+
+        public static boolean isIn(Address address, Entries spec) {
+            return Kinds.isProviderResource(address.kind()) && spec.get(KEY).equals(MARK);
+        }
+
+        /** Returns a spec with or without the mark. */
+        public static Entries set(Entries spec, boolean marked) {
+            return spec.with(KEY, marked ? MARK : Value.NOTHING);
+        }
     }
 }

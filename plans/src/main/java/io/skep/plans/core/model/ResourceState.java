@@ -54,6 +54,13 @@ public record ResourceState(
         return status == ResourceStatus.CREATING && pendingSerial > 0 && !Deciding.hasObject(outputs);
     }
 
+    /** Returns whether this only records a create that failed with a clear answer, and reported nothing. */
+    public boolean isFailedCreate() {
+        return status == ResourceStatus.CREATING
+                && pendingSerial == 0
+                && outputs.entries().isEmpty();
+    }
+
     /** Returns a copy with the given outputs merged in. A null value removes an output. */
     public ResourceState mergeOutputs(Entries newOutputs) {
         return new ResourceState(address, spec, outputs.updatedWith(newOutputs), dependencies, status, pendingSerial);

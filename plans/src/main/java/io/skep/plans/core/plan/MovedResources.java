@@ -109,7 +109,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             for (ResourceState stored : state.resources().values()) {
                 Address destination = finalAddress(stored.address());
                 if (!destination.equals(stored.address()) && checkMovable(stored, destination)) {
-                    if (builder.resource(destination).isPresent()) {
+                    if (isOccupied(builder, destination)) {
                         reportOccupied(stored.address(), destination);
                     } else {
                         move(builder, entries, stored.address(), destination);
@@ -130,7 +130,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                     Address to = from.keyed(from.key().isEmpty() ? first : Optional.empty());
                     if (topology.resources().containsKey(to)
                             && builder.resource(from).isPresent()
-                            && builder.resource(to).isEmpty()) {
+                            && !isOccupied(builder, to)) {
                         move(builder, entries, from, to);
                     }
                 }
@@ -162,6 +162,13 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private boolean hasSameName(ResourceState stored, Resource desired) {
             return Naming.of(types.of(desired.address()))
                     .coexistenceConflict(desired.address(), stored.spec(), desired.spec())
+                    .isPresent();
+        }
+
+        /** A move replaces the record of a create that failed, because no object is behind it. */
+        private static boolean isOccupied(StateBuilder builder, Address address) {
+            return builder.resource(address)
+                    .filter(stored -> !stored.isFailedCreate())
                     .isPresent();
         }
 

@@ -7,6 +7,7 @@ import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.diff.PlannedOutputs;
 import io.skep.plans.core.diff.Provisioners;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
@@ -17,7 +18,6 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.ValueResolver;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -25,7 +25,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -38,7 +37,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -208,7 +206,12 @@ public final class Planner {
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
-        SortedMap<String, Value> outputs = outputs(topology, inputs, changePlanner, selectedChanges);
+        entries.addAll(stateUpdates.skipDestroyEntries(selectedChanges));
+        SortedMap<String, Value> outputs = new PlannedOutputs(inputs, selectedChanges)
+                .of(
+                        topology,
+                        new UnresolvedBlocks(topology.evaluation(), inputs).keptOutputs(),
+                        changePlanner::stableOutputs);
         entries.addAll(ExposedSecrets.plan(inputs, selectedChanges, outputs, diagnostics));
         List<JournalEntry> deposals = stateUpdates.deposalEntries(changePlanner.changes());
         entries.addAll(deposals);
@@ -435,28 +438,6 @@ public final class Planner {
                 .forEach(address ->
                         fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
         return fingerprints;
-    }
-
-    /** Returns the outputs after the apply. A resource that the plan leaves out keeps the values that it has. */
-    private static SortedMap<String, Value> outputs(
-            Topology topology, PlanInputs inputs, ChangePlanner changePlanner, SortedMap<Address, Change> selected) {
-        TreeMap<String, Value> outputs = new TreeMap<>();
-        if (!inputs.options().isDestroy()) {
-            Function<Address, Entries> known = address ->
-                    selected.containsKey(address) ? changePlanner.stableOutputs(address) : inputs.outputs(address);
-            DeferredValues values = inputs.options().isPartial()
-                    ? DeferredValues.beforeChanges(inputs.resolver(), known)
-                    : new DeferredValues(inputs.resolver(), known);
-            outputs.putAll(new UnresolvedBlocks(topology.evaluation(), inputs).keptOutputs());
-            topology.outputs().forEach((name, value) -> outputs.put(name, values.resolveKnown(value)));
-        } else if (inputs.options().isPartial()) {
-            outputs.putAll(inputs.state().outputs());
-            outputs.keySet()
-                    .removeIf(name ->
-                            OpaqueValues.origins(List.of(topology.outputs().getOrDefault(name, Value.NOTHING))).stream()
-                                    .anyMatch(origin -> selected.containsKey(Address.parse(origin.resource()))));
-        }
-        return outputs;
     }
 
     /**

@@ -30,8 +30,8 @@ record PreventDestroy(
     /** Returns an error for each selected resource that the plan must not destroy. */
     List<Diagnostic> check(SortedSet<Address> selected) {
         return selected.stream()
-                .filter(address ->
-                        changes.get(address) instanceof Change.Delete || changes.get(address) instanceof Change.Replace)
+                .filter(address -> changes.get(address) instanceof Change.Delete
+                        || (changes.get(address) instanceof Change.Replace replace && !replace.forgetsOld()))
                 .flatMap(address -> check(address, selected).stream())
                 .toList();
     }

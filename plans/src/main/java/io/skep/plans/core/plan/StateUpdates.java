@@ -4,6 +4,7 @@ import io.skep.plans.core.diff.ObservedOverlay;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
@@ -42,6 +43,19 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         0)));
             }
         });
+        return entries;
+    }
+
+    /** Returns the entries that store a new {@link SkipDestroy} of unchanged resources. It must be there before the block goes. */
+    List<JournalEntry> skipDestroyEntries(SortedMap<Address, Change> changes) {
+        List<JournalEntry> entries = new ArrayList<>();
+        inputs.desired()
+                .forEach((address, desired) -> inputs.stored(address)
+                        .filter(stored -> changes.get(address) instanceof Change.NoOp
+                                && SkipDestroy.isIn(address, stored.spec())
+                                        != SkipDestroy.isIn(address, desired.spec()))
+                        .ifPresent(_ -> entries.add(new JournalEntry.Settled(ResourceState.settled(
+                                address, desired.spec(), inputs.outputs(address), desired.dependencies())))));
         return entries;
     }
 

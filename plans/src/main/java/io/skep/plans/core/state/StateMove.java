@@ -105,7 +105,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         SortedMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
         moves.keySet().forEach(source -> resources.remove(source));
         moves.forEach((source, target) -> {
-            if (resources.containsKey(target)) {
+            ResourceState occupant = resources.get(target);
+            if (occupant != null && !occupant.isFailedCreate()) {
                 throw new UserError(target + " is already in the state. Nothing was changed."
                         + " Remove it with `skep state rm` first, or move it to another address.");
             }

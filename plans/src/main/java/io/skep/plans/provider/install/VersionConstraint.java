@@ -106,6 +106,16 @@ public final class VersionConstraint {
                 && (version.preRelease().isEmpty() || exact().isPresent());
     }
 
+    /** Returns whether a condition excludes a version and all later ones. */
+    public boolean allowsOnlyBelow(String version) {
+        ProviderVersion limit = ProviderVersion.parse(version).orElseThrow();
+        return terms.stream().anyMatch(term -> switch (term.operator) {
+            case BELOW -> term.bound.compareTo(limit) <= 0;
+            case AT_MOST, EXACTLY -> term.bound.compareTo(limit) < 0;
+            case ABOVE, AT_LEAST, SAME_MINOR, SAME_MAJOR, NOT -> false;
+        });
+    }
+
     /** Returns the only version that can meet the constraint, if it names one. */
     Optional<ProviderVersion> exact() {
         return terms.stream()

@@ -105,12 +105,17 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
                 .toList();
     }
 
-    private static boolean isVm(Address resource) {
+    public static boolean isVm(Address resource) {
         return VM_TYPE.matcher(resource.kind()).matches();
     }
 
     public boolean isOfVm() {
         return isVm(resource);
+    }
+
+    /** Returns whether every machine has this address. A guest agent reports it with the others. */
+    public boolean isLoopback() {
+        return ip.startsWith("127.");
     }
 
     /** Returns whether it is an address of its own, which outlives a VM. */

@@ -1,6 +1,7 @@
 package io.skep.plans.provider.terraform;
 
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.PlanResult;
@@ -191,7 +192,8 @@ public record TakenObjects(TerraformState source, Providers providers) {
                 .filter(type -> type.version() == instance.schemaVersion())
                 .map(TypeSchema::block)
                 .orElse(ValueSchema.object(Map.of()));
-        Entries spec = ProviderSpec.naming(provider.address(), givenSecrets(instance, schema));
+        Entries spec = SkipDestroy.set(
+                ProviderSpec.naming(provider.address(), givenSecrets(instance, schema)), instance.skipDestroy());
         SortedSet<Address> dependencies = new TreeSet<>(List.of(provider.address()));
         ProviderObject object = new ProviderObject(
                 provider.address(),
@@ -266,7 +268,7 @@ public record TakenObjects(TerraformState source, Providers providers) {
                     address,
                     resource == null
                             ? ResourceState.settled(address, drafted.spec(), outputs, dependencies(drafted, taken))
-                            : withSecretsHidden(settled(resource, planned, outputs), draft));
+                            : withSecretsHidden(settled(withMarkOf(drafted, resource), planned, outputs), draft));
         }
         TreeMap<String, Value> outputs = new TreeMap<>(draft.outputs());
         planned.topology().outputs().forEach((name, value) -> {
@@ -276,6 +278,13 @@ public record TakenObjects(TerraformState source, Providers providers) {
             }
         });
         return new State(draft.lineage(), draft.serial(), draft.topology(), resources, outputs);
+    }
+
+    /** A block that no longer sets {@code destroy = false} takes effect with the next apply, as it would have in OpenTofu. */
+    private static Resource withMarkOf(ResourceState drafted, Resource resource) {
+        return SkipDestroy.isIn(drafted.address(), drafted.spec())
+                ? resource.withSpec(SkipDestroy.set(resource.spec(), true))
+                : resource;
     }
 
     private static ResourceState settled(Resource resource, PlanResult planned, Entries outputs) {

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,9 @@ public record TakeoverRecord(
         Entries sensitive,
         Entries outputs) {
 
+    public static final String FILE = "terraform.json";
+
     private static final long FORMAT = 1;
-    private static final String FILE = "terraform.json";
 
     public static TakeoverRecord of(TerraformState taken, State owner) {
         return new TakeoverRecord(
@@ -74,6 +76,10 @@ public record TakeoverRecord(
                         Values.entriesOf(stored, "sensitive"),
                         Values.entriesOf(stored, "outputs")))
                 .filter(record -> record.owner.equals(state.lineage()));
+    }
+
+    static boolean existsIn(Path dataDirectory) {
+        return Files.exists(dataDirectory.resolve(FILE));
     }
 
     public void write(Path dataDirectory) {

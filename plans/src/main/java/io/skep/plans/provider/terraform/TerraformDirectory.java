@@ -70,13 +70,7 @@ public record TerraformDirectory(Path directory, String workspace) {
 
     /** Returns the backends of a file, as far as it parses. */
     private static Stream<BackendBlock> backendsIn(Path file) {
-        String text;
-        try {
-            // Every plan comes here, also beside files that are not its own.
-            text = UserFiles.decodeLeniently(UserFiles.readBytes(file));
-        } catch (IOException _) {
-            return Stream.empty();
-        }
+        String text = readLeniently(file);
         if (file.toString().endsWith(".json")) {
             return bodies(TerraformState.parseJson(text).orElse(Entries.NONE).get("terraform"))
                     .flatMap(terraform -> Stream.concat(
@@ -93,6 +87,15 @@ public record TerraformDirectory(Path directory, String workspace) {
                 .flatMap(block -> block.body().blocks().stream())
                 .filter(block -> block.type().equals("backend") || block.type().equals("cloud"))
                 .map(TerraformDirectory::toBackend);
+    }
+
+    /** Returns as much of a file's text as can be read. Every plan comes here, also beside files that are not its own. */
+    static String readLeniently(Path file) {
+        try {
+            return UserFiles.decodeLeniently(UserFiles.readBytes(file));
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     /** In JSON, a block is an object or a list of them. */

@@ -1,6 +1,7 @@
 package io.skep.plans.provider.terraform;
 
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.provider.ProviderSpec;
@@ -112,6 +113,7 @@ public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
                 .with("index_key", key)
                 .with("private", object.privateData().isEmpty() ? Value.NOTHING : Values.text(object.privateData()))
                 .with("status", object.tainted() ? Values.text("tainted") : Value.NOTHING)
+                .with("skip_destroy", SkipDestroy.isIn(address, stored.spec()) ? Values.bool(true) : Value.NOTHING)
                 .with(
                         "deposed",
                         address.isDeposed()

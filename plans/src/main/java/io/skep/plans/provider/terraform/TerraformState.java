@@ -48,6 +48,7 @@ public record TerraformState(
      * One object, as its provider wrote it.
      *
      * @param address a deposed object's has a number of its own
+     * @param skipDestroy whether OpenTofu would forget it instead of destroying it
      * @param sensitive the paths of its sensitive values, in Terraform's notation
      * @param dependencies the addresses of blocks, without any key
      */
@@ -59,6 +60,7 @@ public record TerraformState(
             String privateData,
             Value identity,
             boolean tainted,
+            boolean skipDestroy,
             List<Value> sensitive,
             List<String> dependencies) {}
 
@@ -229,6 +231,7 @@ public record TerraformState(
                                 identity))
                         : Value.NOTHING,
                 instance.get("status").equals(Values.text("tainted")),
+                Values.boolOf(instance, "skip_destroy").orElse(false),
                 Values.itemsOf(instance, "sensitive_attributes"),
                 Values.textsOf(instance, "dependencies"));
     }

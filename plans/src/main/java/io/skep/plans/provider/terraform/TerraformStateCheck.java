@@ -19,13 +19,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Reports a Terraform state beside the topology that skep has not taken over, or that still lists what skep manages. */
+/** Reports a Terraform state beside the topology that skep has not taken over, or that Terraform can still change what skep manages. */
 public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirectory) {
-
-    /** How to leave the objects to skep alone. Without its state, Terraform would create them all again, but skep ignores this version. */
-    public static final String RETIRE =
-            "Write terraform { required_version = \"< 0.1\" } into a file retired.tf, so that Terraform"
-                    + " refuses to run here. Then move its state to a safe place: it holds secrets in clear.";
 
     private static final int MAX_LISTED = 5;
 
@@ -33,7 +28,7 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
         return new TerraformStateCheck(new TerraformDirectory(directory, workspace.name()), workspace.directory());
     }
 
-    /** Returns the diagnostics for a plan, or for an attempt at one. The state is loaded only if Terraform has one. */
+    /** Returns the diagnostics for a plan, or for an attempt at one. The state is loaded only if Terraform may be an owner. */
     public List<Diagnostic> check(PlanResult planned, Supplier<Optional<State>> stored) {
         List<Address> created = planned.plan().stream()
                 .flatMap(plan -> plan.changes().stream())
@@ -48,7 +43,7 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
         Optional<String> text = TerraformDirectory.readIfPresent(file).filter(content -> !content.isBlank());
         if (text.isEmpty()) {
             return backend.isLocal() || created.isEmpty() || hasObjects(state.get())
-                    ? List.of()
+                    ? checkRetired(planned.topology(), backend, state)
                     : List.of(notTakenOver("Terraform has a state for this directory in its " + backend.type()
                             + " backend, and skep has not taken it over. This plan may create its objects again."));
         }
@@ -60,8 +55,20 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
             return List.of(notTakenOver("skep cannot tell whether it manages what Terraform does. " + e.getMessage()));
         }
         return theirs.instances().isEmpty()
-                ? List.of()
+                ? checkRetired(planned.topology(), backend, state)
                 : List.of(compare(theirs, name, state.get(), created, planned.topology()));
+    }
+
+    /** Terraform is a second owner also without a local state. The record of the takeover is only on the machine that ran it. */
+    private List<Diagnostic> checkRetired(
+            Topology topology, TerraformDirectory.BackendBlock backend, Supplier<State> stored) {
+        if (!topology.readsTerraformFiles()) {
+            return List.of();
+        }
+        Retirement retirement = Retirement.of(terraform);
+        boolean wasTakenOver = retirement.isBegun() || !backend.isLocal() || TakeoverRecord.existsIn(dataDirectory);
+        return retirement.warning().filter(_ -> wasTakenOver && hasObjects(stored.get())).stream()
+                .toList();
     }
 
     private static boolean hasObjects(State state) {
@@ -94,11 +101,12 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
                             "Terraform state has changed",
                             name + " has serial " + theirs.serial() + ", and skep took it over at serial "
                                     + record.get().serial() + ". Each tool may undo the other's changes.")
-                    .withHint("If Terraform has applied since, run `skep adopt -terraform=.` again. " + RETIRE);
+                    .withHint("If Terraform has applied since, run `skep adopt -terraform=.` again. "
+                            + Retirement.ADVICE);
         }
         return record.isPresent() || !Objects.requireNonNull(managed.get(true)).isEmpty()
                 ? Diagnostic.warning("Terraform state not retired", name + " still lists objects that skep manages.")
-                        .withHint(RETIRE)
+                        .withHint(Retirement.ADVICE)
                 : notTakenOver(name + " has " + Wording.count(theirs.instances().size(), "object")
                         + " that skep does not manage.");
     }

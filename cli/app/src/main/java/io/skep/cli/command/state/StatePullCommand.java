@@ -7,6 +7,7 @@ import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.plan.PlanJsonValues;
+import io.skep.plans.core.config.files.TerraformRoot;
 import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
@@ -19,6 +20,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
@@ -59,7 +61,16 @@ public final class StatePullCommand extends ChildCommand {
                 .filter(stored -> Kinds.isProviderResource(stored.address().kind()) && stored.mayBeOrphan())
                 .forEach(stored -> err().println("Warning: " + stored.address()
                         + " is left out. Its creation was interrupted, so it may exist."));
-        TerraformExport export = new TerraformExport(state, TakeoverRecord.read(skep().dataDirectory(), state));
+        Optional<TakeoverRecord> origin = TakeoverRecord.read(skep().dataDirectory(), state);
+        if (origin.isEmpty() && TerraformRoot.isEnabledIn(skep().directory())) {
+            err().println(
+                            "Warning: This state has a new lineage, so `tofu state push` needs -force to replace an earlier one."
+                                    + " To continue the lineage that was taken over, copy "
+                                    + skep().directory()
+                                            .relativize(skep().dataDirectory().resolve(TakeoverRecord.FILE))
+                                    + " from the machine that ran `skep adopt`.");
+        }
+        TerraformExport export = new TerraformExport(state, origin);
         return JsonWriter.toJson(PlanJsonValues.known(export.document(revealedOutputs(state)))) + "\n";
     }
 

@@ -224,6 +224,7 @@ record TakeoverWorkflow(
                     plan.result(), loaded.files(), session.skep().directory());
             warnings.addAll(notes.differences(moved, plan.observed()));
             adoptSwarm(plan, loaded, after, moved);
+            report.addBlocksWithoutVms(notes.blocksWithoutVms());
             files.begin();
             storing = true;
             if (isNew) {

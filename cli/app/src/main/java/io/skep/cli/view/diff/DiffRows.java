@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -29,6 +30,26 @@ public final class DiffRows {
             }
         });
         return rows;
+    }
+
+    /** Returns a row for each output that is not null. An empty list or map is a value like any other here, at any depth. */
+    static List<DiffRow> ofOutputs(SortedMap<String, Value> outputs) {
+        return outputs.entrySet().stream()
+                .filter(output -> !(output.getValue() instanceof Value.Nothing))
+                .map(output -> ofOutput(ValuePrinter.printKey(output.getKey()), output.getValue()))
+                .toList();
+    }
+
+    private static DiffRow ofOutput(String name, Value value) {
+        if (value instanceof Entries(var entries) && !entries.isEmpty()) {
+            return new DiffRow.Group("", name, "{", ofOutputs(entries), "}", false);
+        } else if (ValueLayout.isList(value) && !ValueLayout.fitsOneLine(value)) {
+            List<DiffRow> elements = ValueLayout.elements(value).stream()
+                    .map(element -> ofOutput("", element))
+                    .toList();
+            return new DiffRow.Group("", name, "[", elements, "]", false);
+        }
+        return ofValue("", name, value, false);
     }
 
     /** Returns the row for one value with the given symbol. */

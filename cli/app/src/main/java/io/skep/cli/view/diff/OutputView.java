@@ -11,7 +11,7 @@ public final class OutputView {
     /** Renders each output as {@code name = value}, starting on a new line. */
     public static String renderAll(SortedMap<String, Value> outputs) {
         StringBuilder out = new StringBuilder();
-        new DiffRowRenderer(AnsiStyle.PLAIN, out).write(DiffRows.ofValue("", new Value.Entries(outputs)), -1);
+        new DiffRowRenderer(AnsiStyle.PLAIN, out).write(DiffRows.ofOutputs(outputs), -1);
         return out.toString();
     }
 

@@ -56,6 +56,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         if (change instanceof Change.Update update) {
             notes.addAll(Diffing.of(types.of(update.address())).notes(update));
         }
+        if (change instanceof Change.Replace replace && replace.forgetsOld()) {
+            notes.add("the old object will not be destroyed, because its lifecycle has destroy = false");
+        }
         if (change instanceof Change.NoOp || change instanceof Change.Update || change instanceof Change.Replace) {
             Address previousAddress = metadata.moves().get(change.address());
             if (previousAddress != null) {

@@ -4,6 +4,7 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
@@ -40,6 +41,7 @@ public final class JsonFragments {
             case Change.NoOp _ -> List.of("no-op");
             case Change.Create create -> List.of(action(create));
             case Change.Update _ -> List.of("update");
+            case Change.Replace replace when replace.forgetsOld() -> List.of("forget", "create");
             case Change.Replace replace ->
                 replace.createBeforeDestroy() ? List.of("create", "delete") : List.of("delete", "create");
             case Change.Delete _ -> List.of("delete");
@@ -75,7 +77,8 @@ public final class JsonFragments {
         return switch (change) {
             case Change.NoOp _, Change.Create _, Change.Forget _ -> Value.NOTHING;
             case Change.Update update -> update.before();
-            case Change.Replace replace -> replace.before();
+            case Change.Replace replace ->
+                replace.forgetsOld() ? SkipDestroy.set(replace.before(), false) : replace.before();
             case Change.Delete delete -> ProviderValues.shown(delete.address(), delete.before());
         };
     }

@@ -31,6 +31,11 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 case Change.NoOp _ -> {}
                 case Change.Create create -> add += create.isRead() ? 0 : 1;
                 case Change.Update _ -> change++;
+                case Change.Replace replace
+                when replace.forgetsOld() -> {
+                    add++;
+                    forget++;
+                }
                 case Change.Replace _ -> {
                     add++;
                     destroy++;

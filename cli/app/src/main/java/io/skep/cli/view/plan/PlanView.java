@@ -135,13 +135,7 @@ public final class PlanView {
             out.append(style.bold(REFRESH_ONLY)).append(" Applying it saves the refreshed values to the state.\n");
         } else {
             writeLegend();
-            boolean onlyState = plan.steps().isEmpty() && visible.isEmpty();
-            out.append(
-                    onlyState && ExposedSecrets.areRemovedBy(plan)
-                            ? "skep will remove sensitive values from the state, and change no resource.\n\n"
-                            : onlyState && ExposedSecrets.areMarkedBy(plan)
-                                    ? "skep will mark sensitive values in the state, and change no resource.\n\n"
-                                    : "skep will perform the following actions:\n\n");
+            out.append(introduction()).append("\n\n");
             writeActions();
             if (hasGroups) {
                 out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))
@@ -158,6 +152,17 @@ public final class PlanView {
             out.append("\n" + OUTPUTS + ":\n").append(renderOutputs(outputs));
         }
         return out.toString();
+    }
+
+    private String introduction() {
+        if (!plan.steps().isEmpty() || !visible.isEmpty()) {
+            return "skep will perform the following actions:";
+        } else if (ExposedSecrets.areRemovedBy(plan)) {
+            return "skep will remove sensitive values from the state, and change no resource.";
+        }
+        return ExposedSecrets.areMarkedBy(plan)
+                ? "skep will mark sensitive values in the state, and change no resource."
+                : "skep will update the state, and change no resource.";
     }
 
     private String renderOutputs(List<DiffRow> outputs) {

@@ -1,6 +1,7 @@
 package io.skep.cli.view.plan;
 
 import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.resource.Address;
@@ -19,7 +20,7 @@ final class ProviderValues {
 
     /** Returns the values of any resource. A spec stands in for an object that is not known, and also names its provider. */
     static Entries shown(Address address, Entries values) {
-        return isObject(address) ? values.with(Kinds.PROVIDER, Value.NOTHING) : values;
+        return isObject(address) ? SkipDestroy.set(values.with(Kinds.PROVIDER, Value.NOTHING), false) : values;
     }
 
     /** Returns the attributes of a stored object. Until its creation has ended, only its spec is known. */

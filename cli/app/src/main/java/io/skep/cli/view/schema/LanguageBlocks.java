@@ -38,6 +38,7 @@ final class LanguageBlocks {
 
     static final Schema LIFECYCLE = Schema.of(
                     optional("prevent_destroy", BOOL, "Whether to refuse a plan that destroys the resource."),
+                    optional("destroy", BOOL, "If false, a provider's object is forgotten instead of destroyed."),
                     optional("create_before_destroy", BOOL, "Whether a replacement is created first."),
                     optional("ignore_changes", TEXTS, "Attributes whose changes are ignored, or \"all\"."),
                     optional(
@@ -60,7 +61,12 @@ final class LanguageBlocks {
                     defaulted("nullable", BOOL, Values.bool(true), "Whether the value may be null."))
             .withBlock("validation", false, true, CONDITION);
 
-    static final Schema OUTPUT = Schema.of(required("value", ANY, "The value."), DESCRIPTION, SENSITIVE, DEPENDS_ON)
+    static final Schema OUTPUT = Schema.of(
+                    required("value", ANY, "The value."),
+                    optional("type", TEXT, "The type to which the value is converted."),
+                    DESCRIPTION,
+                    SENSITIVE,
+                    DEPENDS_ON)
             .withBlock("precondition", false, true, CONDITION);
 
     static final Schema MODULE = Schema.of(

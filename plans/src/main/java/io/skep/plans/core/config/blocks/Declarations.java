@@ -153,6 +153,12 @@ public final class Declarations {
             }
             case "terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA -> providers.add(block);
             case "ephemeral" -> ephemerals.add(block);
+            // Like required_version, it only says which versions of OpenTofu may read the module.
+            case "language" -> {
+                if (!block.header().isInTerraformFile()) {
+                    addRegisteredBlock(block);
+                }
+            }
             case "action" ->
                 diagnostics.error(
                         "Unsupported Terraform feature",

@@ -5,6 +5,7 @@ import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -24,8 +25,14 @@ final class DeclaredBlockReader {
                 block.block().body().blocks(LifecycleReader.BLOCK_TYPE).stream().findFirst();
         Optional<AttributeSyntax> flag = lifecycle.flatMap(found -> found.body().attribute("prevent_destroy"));
         boolean generating = block.type() instanceof BlockType.Generating;
+        boolean skipsDestroy = LifecycleReader.skipsDestroy(block.block(), block.type());
         if (flag.isEmpty() && !generating) {
-            return List.of();
+            boolean isUnused =
+                    instances.isEmpty() && Kinds.isProviderResource(block.type().kind());
+            return skipsDestroy || isUnused
+                    ? List.of(new DeclaredBlock(
+                            block.blockAddress(), block.type(), Value.NOTHING, Values.bool(false), skipsDestroy, ""))
+                    : List.of();
         }
         String location = lifecycle.map(found -> found.header().toString()).orElse("");
         List<DeclaredBlock> declared = new ArrayList<>();
@@ -34,6 +41,7 @@ final class DeclaredBlockReader {
                 block.type(),
                 generating ? instance.decoded().values().get("name") : Value.NOTHING,
                 instance.lifecycle().preventDestroy(),
+                skipsDestroy,
                 location)));
         Function<AttributeSyntax, Value> evaluate = attribute -> evaluation
                 .evaluateQuietly(attribute.expression(), former.scopeOf(attribute.expression()))
@@ -46,7 +54,12 @@ final class DeclaredBlockReader {
                 .map(evaluate)
                 .orElse(Value.NOTHING);
         declared.add(new DeclaredBlock(
-                block.blockAddress(), block.type(), name, flag.map(evaluate).orElse(Values.bool(false)), location));
+                block.blockAddress(),
+                block.type(),
+                name,
+                flag.map(evaluate).orElse(Values.bool(false)),
+                skipsDestroy,
+                location));
         return declared;
     }
 }

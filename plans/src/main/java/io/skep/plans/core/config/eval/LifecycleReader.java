@@ -15,6 +15,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
@@ -37,8 +38,14 @@ final class LifecycleReader {
 
     static final String BLOCK_TYPE = "lifecycle";
 
+    private static final String DESTROY = "destroy";
     private static final Set<String> ATTRIBUTES = Set.of(
-            "prevent_destroy", "ignore_changes", "create_before_destroy", "replace_triggered_by", Repetition.ENABLED);
+            "prevent_destroy",
+            "ignore_changes",
+            "create_before_destroy",
+            "replace_triggered_by",
+            DESTROY,
+            Repetition.ENABLED);
     private static final Set<String> BLOCKS = Set.of("precondition", "postcondition");
 
     private final EvaluationState evaluation;
@@ -72,6 +79,7 @@ final class LifecycleReader {
                         duplicate.header())));
         Block block = blocks.getFirst();
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
+        block.body().attribute(DESTROY).ifPresent(attribute -> checkDestroy(attribute, type));
         Scope selfScope = scope.withValues(Map.of("self", self));
         Optional<Expression> ignored = block.body().attribute("ignore_changes").map(AttributeSyntax::expression);
         boolean ignoresAll = ignored.flatMap(LifecycleReader::keyword).equals(Optional.of("all"));
@@ -86,6 +94,28 @@ final class LifecycleReader {
                 conditions.readAll(block, "precondition", selfScope),
                 conditions.readAll(block, "postcondition", selfScope),
                 block.header().toString());
+    }
+
+    /** Returns whether a block sets {@code destroy = false}. As in OpenTofu it is a constant, so it holds for former instances too. */
+    static boolean skipsDestroy(Block parent, BlockType type) {
+        return Kinds.isProviderResource(type.kind())
+                && parent.body().blocks(BLOCK_TYPE).stream()
+                        .flatMap(block -> block.body().attribute(DESTROY).stream())
+                        .anyMatch(attribute ->
+                                attribute.expression() instanceof Literal.Bool literal && !literal.value());
+    }
+
+    private void checkDestroy(AttributeSyntax attribute, BlockType type) {
+        if (!Kinds.isProviderResource(type.kind())) {
+            evaluation.report(Diagnostic.error(
+                            "Invalid attribute", "Only a resource block can set \"destroy\".", attribute.nameRange())
+                    .withHint("To forget this one instead of destroying it, use a removed block."));
+        } else if (!(attribute.expression() instanceof Literal.Bool)) {
+            evaluation.report(Diagnostic.error(
+                    "Invalid attribute",
+                    "\"destroy\" must be the constant true or false.",
+                    attribute.expression().range()));
+        }
     }
 
     /** Returns where a block sets {@code ignore_changes}. */

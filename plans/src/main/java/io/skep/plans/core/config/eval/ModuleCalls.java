@@ -104,7 +104,7 @@ final class ModuleCalls {
     /** Stands for the blocks of a module that has no instances and does not parse. Any of them may be protected. */
     private DeclaredBlock unreadable(String directory) {
         return new DeclaredBlock(
-                address, new UnloadedType(address.kind()), Value.NOTHING, OpaqueValues.UNKNOWN, directory);
+                address, new UnloadedType(address.kind()), Value.NOTHING, OpaqueValues.UNKNOWN, false, directory);
     }
 
     /** Returns the addresses of all resources in all instances. */

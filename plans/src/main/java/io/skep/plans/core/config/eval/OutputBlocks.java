@@ -4,11 +4,14 @@ import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.core.config.types.TypeConstraintParser;
+import io.skep.plans.core.config.types.TypeConversion;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -57,7 +60,7 @@ final class OutputBlocks {
     private Optional<Value> evaluate(String name, Block block) {
         AllowedNames.check(
                 block,
-                Set.of("value", "description", "sensitive", "depends_on", "ephemeral", "deprecated"),
+                Set.of("value", "type", "description", "sensitive", "depends_on", "ephemeral", "deprecated"),
                 Set.of("precondition"),
                 evaluation);
         if (block.body().attribute("depends_on").isPresent()) {
@@ -72,7 +75,9 @@ final class OutputBlocks {
         boolean sensitive = evaluation.constantFlag(block, "sensitive", false)
                 || evaluation.constantFlag(block, "ephemeral", false);
         Expression expression = attribute.get().expression();
-        Optional<Value> value = evaluation.evaluate(sensitive ? markSensitive(expression) : expression, scope);
+        Optional<Value> value = evaluation
+                .evaluate(sensitive ? markSensitive(expression) : expression, scope)
+                .map(result -> convert(result, name, block, expression.range()));
         if (location.isRoot() && value.isPresent() && !sensitive && OpaqueValues.containsSecret(value.get())) {
             evaluation.report(Diagnostic.error(
                             "Output refers to sensitive values",
@@ -82,5 +87,14 @@ final class OutputBlocks {
                     .withHint("Add sensitive = true to the block."));
         }
         return value;
+    }
+
+    private Value convert(Value value, String name, Block block, SourceRange range) {
+        return block.body()
+                .attribute("type")
+                .map(attribute -> new TypeConstraintParser(evaluation).parse(attribute.expression()))
+                .map(type -> TypeConversion.convert(
+                        value, type, "output." + name, range, OpaqueValues.containsSecret(value)))
+                .orElse(value);
     }
 }

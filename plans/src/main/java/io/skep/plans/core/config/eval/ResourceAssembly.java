@@ -11,6 +11,7 @@ import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -339,7 +340,11 @@ final class ResourceAssembly {
             }
             SourceRange existing = declarationRanges.putIfAbsent(resource.address(), range);
             if (existing == null) {
-                resources.put(resource.address(), resource);
+                resources.put(
+                        resource.address(),
+                        LifecycleReader.skipsDestroy(block.block(), block.type())
+                                ? resource.withSpec(SkipDestroy.set(resource.spec(), true))
+                                : resource);
                 statedDependencies.put(resource.address(), instance.stated());
             } else {
                 diagnostics.error(

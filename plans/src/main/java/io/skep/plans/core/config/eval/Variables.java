@@ -45,7 +45,7 @@ import java.util.TreeMap;
 public final class Variables {
 
     private static final Set<String> ATTRIBUTES =
-            Set.of("type", "default", "description", "sensitive", "nullable", "ephemeral", "deprecated");
+            Set.of("type", "default", "description", "sensitive", "nullable", "ephemeral", "deprecated", "const");
     private static final Set<String> VALIDATION_ATTRIBUTES = Set.of("condition", "error_message");
 
     private final Map<String, Block> declarations;

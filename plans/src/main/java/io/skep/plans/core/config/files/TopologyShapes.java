@@ -33,6 +33,7 @@ public final class TopologyShapes {
         shapes.put("check", BlockShape.of(1, BlockShapes.of(Map.of("assert", BlockShape.labels(0)))));
         // The schemas of providers are not known yet, so their nested blocks are read as attributes.
         shapes.put("terraform", BlockShape.of(0, BlockShapes.of(Map.of("required_providers", BlockShape.labels(0)))));
+        shapes.put("language", BlockShape.labels(0));
         shapes.put("provider", BlockShape.labels(1));
         shapes.put(
                 "resource",
