@@ -75,6 +75,13 @@ public final class RejectionTracker {
         }
 
         @Override
+        public List<String> unforeseenLosses(
+                ReadContext context, int parallelism, List<Change> changes, PlanEffects effects, Entries forecasts)
+                throws InterruptedException {
+            return rule.unforeseenLosses(context, parallelism, changes, effects, forecasts);
+        }
+
+        @Override
         public Entries forecast(PlanContext context) {
             return rule.forecast(context);
         }

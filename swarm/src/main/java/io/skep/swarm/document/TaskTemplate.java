@@ -90,6 +90,15 @@ public record TaskTemplate(JsonNode json) {
                 : json.at("/RestartPolicy/MaxAttempts").asLong(0);
     }
 
+    /** Returns the IDs of the secrets and configs that the tasks mount. */
+    public List<String> contentIds() {
+        return Stream.concat(
+                        json.at("/ContainerSpec/Secrets").valueStream().map(secret -> secret.path("SecretID")),
+                        json.at("/ContainerSpec/Configs").valueStream().map(config -> config.path("ConfigID")))
+                .map(id -> id.asString(""))
+                .toList();
+    }
+
     public List<String> networkIds() {
         return json.path("Networks").valueStream().map(TaskTemplate::networkId).toList();
     }

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a plan may do to the things on one host that are not its resources.
@@ -133,6 +134,23 @@ public record HostImpact(
         return containers.stream()
                 .filter(container -> test.test(container.fate()))
                 .map(AffectedContainer::name)
+                .toList();
+    }
+
+    /** Returns the losses that an earlier forecast lacks. One that could not read the host has allowed for anything. */
+    List<String> lossesBeyond(HostImpact earlier) {
+        return earlier.read
+                ? losses().stream()
+                        .filter(Predicate.not(earlier.losses()::contains))
+                        .toList()
+                : List.of();
+    }
+
+    private List<String> losses() {
+        return Stream.concat(
+                        containerNames(ContainerFate::isLoss).stream().map(name -> "container " + name),
+                        volumes.stream().map(name -> "volume " + name))
+                .map(loss -> loss + " on " + host.label())
                 .toList();
     }
 

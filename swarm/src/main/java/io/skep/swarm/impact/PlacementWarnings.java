@@ -20,7 +20,9 @@ import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Warns before a plan parts a service from its data or leaves its tasks without a node, and gives the plan the {@link
@@ -43,6 +45,22 @@ public final class PlacementWarnings implements PlanCheck {
     public Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
             throws InterruptedException {
         return HostImpact.toStored(new HostSurvey(context, changes, effects).read(scope.parallelism()));
+    }
+
+    @Override
+    public List<String> unforeseenLosses(
+            ReadContext context, int parallelism, List<Change> changes, PlanEffects effects, Entries forecasts)
+            throws InterruptedException {
+        Map<Address, HostImpact> foreseen = HostImpact.fromStored(forecasts, effects).stream()
+                .collect(Collectors.toMap(HostImpact::host, impact -> impact));
+        return new HostSurvey(context, changes, effects)
+                .read(parallelism).stream()
+                        .flatMap(
+                                now -> now
+                                        .lossesBeyond(
+                                                foreseen.getOrDefault(now.host(), HostImpact.untouched(now.host())))
+                                        .stream())
+                        .toList();
     }
 
     @Override

@@ -7,19 +7,86 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rejects a plan that removes or rotates a secret or config, but leaves out a service that uses it, as {@code -target}
- * can. The swarm would refuse the removal. This rule adds no edges.
+ * can. The swarm would refuse the removal. For the same reason, it warns of the unmanaged services that use one. That is no
+ * error, because the topology's own services do get a rotated secret.
  */
 public final class ContentInUse implements PlanCheck {
+    private static final int MAX_NAMES = 5;
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
+        List<Diagnostic> diagnostics = servicesLeftOut(context);
+        List<SwarmService> unmanaged = unmanagedServices(context);
+        Stream.of(Kinds.SECRET, Kinds.CONFIG)
+                .flatMap(kind -> context.addresses(kind).stream())
+                .filter(content -> context.change(content) instanceof Change.Delete
+                        || context.change(content) instanceof Change.Replace)
+                .forEach(content -> unmanagedUsers(context, content, unmanaged).ifPresent(diagnostics::add));
+        return diagnostics;
+    }
+
+    /** Returns none if the swarm ends, and its services with it. */
+    private static List<SwarmService> unmanagedServices(PlanContext context) {
+        if (context.addresses(Kinds.NODE).stream().allMatch(node -> context.change(node) instanceof Change.Delete)) {
+            return List.of();
+        }
+        Set<String> managed = context.addresses(Kinds.SERVICE).stream()
+                .map(ObjectNames::dockerName)
+                .collect(Collectors.toSet());
+        return context.survey(SwarmSurvey.class).stream()
+                .flatMap(survey -> survey.services().stream())
+                .filter(service -> !managed.contains(service.name()))
+                .toList();
+    }
+
+    private static Optional<Diagnostic> unmanagedUsers(
+            PlanContext context, Address content, List<SwarmService> unmanaged) {
+        if (!(context.observed(content) instanceof Observed.Present present)) {
+            return Optional.empty();
+        }
+        ObjectOutputs object = ObjectOutputs.of(present.outputs());
+        List<String> users = unmanaged.stream()
+                .filter(service -> object.id()
+                        .filter(service.template().contentIds()::contains)
+                        .isPresent())
+                .map(SwarmService::name)
+                .sorted()
+                .toList();
+        if (users.isEmpty()) {
+            return Optional.empty();
+        }
+        String kind = content.kind();
+        String name = object.name().orElse(ObjectNames.dockerName(content));
+        return Optional.of(Diagnostic.warning(
+                        "An unmanaged service uses a " + kind + " that is removed",
+                        "This plan removes the " + kind + " " + name + ", which is also used by the "
+                                + Wording.plural(users.size(), "service") + " " + Wording.list(users, MAX_NAMES)
+                                + ". skep does not change what it does not manage, so the old content stays in use there, and"
+                                + " the apply fails at the removal.")
+                .withHint("Run `docker service update --" + kind + "-rm " + name + " " + users.getFirst()
+                        + "`, with `--" + kind
+                        + "-add` for the new version once apply has created it. Or import the service, so that skep"
+                        + " updates it too."));
+    }
+
+    private static List<Diagnostic> servicesLeftOut(PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             if (!(context.change(service) instanceof Change.NoOp)) {

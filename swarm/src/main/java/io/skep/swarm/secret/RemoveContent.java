@@ -16,8 +16,10 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
 public record RemoveContent(Address address) implements ObjectStep {
@@ -31,6 +33,11 @@ public record RemoveContent(Address address) implements ObjectStep {
     @Override
     public String title() {
         return "Remove " + address.kind() + " " + dockerName();
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
     }
 
     @Override
@@ -52,14 +59,16 @@ public record RemoveContent(Address address) implements ObjectStep {
         if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
+        Set<String> reported = new HashSet<>();
         return context.retry(
                 TIMEOUT,
                 "The " + address.kind() + " " + ObjectNames.dockerName(address) + " is still in use",
-                () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId)));
+                () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId, reported)));
     }
 
     @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
-    private static Entries tryRemove(EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
+    private static Entries tryRemove(
+            EngineApi manager, ApplyContext context, Address address, Optional<String> keepId, Set<String> reported)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
         for (SwarmContent version : SwarmContent.list(manager, kind)) {
@@ -67,9 +76,13 @@ public record RemoveContent(Address address) implements ObjectStep {
                 try {
                     manager.delete(kind.objectPath(version.id()));
                 } catch (EngineError error) {
-                    throw error.engineMessage().contains("in use")
-                            ? new RemoteException(ErrorText.of(error), true, error)
-                            : error;
+                    if (!error.engineMessage().contains("in use")) {
+                        throw error;
+                    } else if (reported.add(version.id())) {
+                        context.progress("note: waiting, because "
+                                + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
+                    }
+                    throw new RemoteException(ErrorText.of(error), true, error);
                 }
             }
         }

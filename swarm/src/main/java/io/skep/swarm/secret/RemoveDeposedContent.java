@@ -20,6 +20,11 @@ public record RemoveDeposedContent(Address address) implements ObjectStep {
     }
 
     @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
     public List<Effect> effects(PlanContext context) {
         return List.of(new Effect.RemovesObject(address));
     }

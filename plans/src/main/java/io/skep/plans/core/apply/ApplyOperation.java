@@ -167,6 +167,8 @@ public final class ApplyOperation {
                         context, IgnoredParts.fromStored(plan.metadata().forecasts()))
                 .refresh(state, desired, plan.topology());
         staleCheck.checkObservations(state, maskedAsPlanned(refresh.observed(), stored, plan));
+        staleCheck.checkLosses(
+                context.rules(), new Refresher(context).readContext(state, refresh), context.parallelism());
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
         return refresh;
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
@@ -8,12 +9,14 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.local.LocalPaths;
@@ -147,6 +150,22 @@ final class StalePlanCheck {
                 && new Differ(digests)
                         .differences(types.of(stored.address()).schema(), stored.spec(), stored.spec(), values)
                         .isEmpty();
+    }
+
+    /** Checks that the plan loses no more than it said, although more may have come to its hosts since. */
+    void checkLosses(List<OrderRule> rules, ReadContext view, int parallelism) throws InterruptedException {
+        PlanEffects effects = plan.effects();
+        List<String> losses = new ArrayList<>();
+        for (OrderRule rule : rules) {
+            losses.addAll(rule.unforeseenLosses(
+                    view, parallelism, plan.changes(), effects, plan.metadata().forecasts()));
+        }
+        if (!losses.isEmpty()) {
+            throw new StalePlanException(
+                    "The plan is stale: " + Wording.list(losses, MAX_LISTED)
+                            + " would be lost for good, and the plan did not say so. Nothing was applied.",
+                    NextStep.skep("plan"));
+        }
     }
 
     /** Checks that every sensitive variable has the value that it had at plan time. */

@@ -102,4 +102,14 @@ public interface OrderRule {
             throws InterruptedException {
         return Entries.NONE;
     }
+
+    /**
+     * Reads again what {@link #surveyEffects} has read, before a plan that has waited is applied. Returns what the plan would now
+     * lose for good without having said so, which makes it stale.
+     */
+    default List<String> unforeseenLosses(
+            ReadContext context, int parallelism, List<Change> changes, PlanEffects effects, Entries forecasts)
+            throws InterruptedException {
+        return List.of();
+    }
 }
