@@ -1,8 +1,11 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.LineageSource;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -45,7 +48,7 @@ import tools.jackson.databind.JsonNode;
  * first desired manager. A swarm ends when its last manager leaves, so destroying the resource only cleans up a swarm
  * that was left behind.
  */
-public final class SwarmType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable {
+public final class SwarmType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable, LineageSource {
 
     /**
      * The observed attribute that marks an abandoned swarm: a run was interrupted before the swarm's first node was
@@ -73,6 +76,32 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
     public SwarmType(Map<String, Class<? extends Step>> operationSteps, SwarmTeardown teardown) {
         this.teardown = teardown;
         this.operationSteps = Map.copyOf(operationSteps);
+    }
+
+    /** Asks the engines themselves, because a node is not this state's until the lineage is known. */
+    @Override
+    public List<String> findLineages(ReadContext context, int parallelism) throws InterruptedException {
+        List<Address> engines = context.outputs(Kinds.ENGINE).keySet().stream()
+                .filter(engine -> context.observed(engine) instanceof Observed.Present)
+                .toList();
+        return FanOut.map(engines, parallelism, engine -> lineageOn(context, engine.host())).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> lineageOn(ReadContext context, Address host) throws InterruptedException {
+        try {
+            var labels = HostEngines.reader(context, host).info().swarm().labels();
+            return labels.path(Ownership.LINEAGE_LABEL)
+                    .stringValueOpt()
+                    .filter(_ -> labels.path(Ownership.TOPOLOGY_LABEL)
+                            .asString("")
+                            .equals(context.ownership().topology()));
+        } catch (RemoteException e) {
+            context.progress(
+                    "warning: the labels of a swarm on " + host.label() + " were not read: " + ErrorText.of(e));
+            return Optional.empty();
+        }
     }
 
     @Override

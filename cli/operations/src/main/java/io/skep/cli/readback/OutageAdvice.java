@@ -15,7 +15,9 @@ public final class OutageAdvice {
                 .filter(finding -> finding.verdict() == Verdict.UNMET)
                 .map(finding -> switch (finding.kind()) {
                     case CONTAINER ->
-                        "To start a container, run `docker start NAME` on its host. Another apply does not start it.";
+                        complete
+                                ? "To start a container, run `docker start NAME` on its host. Another apply does not start it."
+                                : "If a container's engine is down, the apply that starts the engine starts the container too. Otherwise run `docker start NAME` on its host.";
                     default ->
                         complete
                                 ? "Run `" + invocation + " status` to see why, and what to do."

@@ -114,14 +114,24 @@ class OwnersContainersTest {
         skep.succeed("swarm", "backup", "-without-majority", "-out=" + root.resolve("swarm.backup"));
         assertThat(running("a")).containsExactly("notes");
         assertThat(on("b", "ls /var/lib/skep")).doesNotContain("stopped-containers");
+    }
 
+    @Test
+    void the_only_manager_keeps_its_swarm_if_its_data_is_moved_as_the_plan_advises() throws Exception {
+        example = Example.fromText(SERVER.formatted("engine {}\nswarm { role = \"manager\" }"), "owners-server", root);
+        Skep skep = example.skep();
+        skep.succeed("apply", "-auto-approve");
+        // The host's own root is an overlay, which cannot hold images.
+        on("a", IMPORT_IMAGE + "docker create --name notes nap; mount -t tmpfs disk /srv");
         example.edit("engine {}", "engine { data_root = \"/srv/docker\" }");
         String stop = "systemctl stop docker.socket docker";
         String copy = "mkdir -p /srv/docker && cp -a /var/lib/docker/. /srv/docker/";
+
         assertThat(skep.run("plan").text()).containsIgnoringWhitespaces(stop).containsIgnoringWhitespaces(copy);
         on("a", String.join("\n", stop, copy, SET_DATA_ROOT, "systemctl start docker"));
-        Await.that("the manager is back").until(() -> on("a", "docker node ls -q || true"), ids -> ids.size() == 2);
+        Await.that("the manager is back").until(() -> on("a", "docker node ls -q || true"), ids -> ids.size() == 1);
         skep.succeed("apply", "-auto-approve");
+
         assertThat(on("a", "docker info -f '{{.DockerRootDir}}'; docker start notes"))
                 .containsExactly("/srv/docker", "notes");
     }

@@ -80,6 +80,23 @@ class ChangedDriverTest extends ProviderVmsFixture {
                 .doesNotContain("takes the machine of host.all[\"delta\"]", "from count");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_lost_state_of_generic_hosts_gets_the_lineage_of_their_swarm(boolean plansFirst) throws IOException {
+        apply();
+        edit(TOPOLOGY.substring(TOPOLOGY.indexOf("terraform {"), TOPOLOGY.indexOf("host \"all\"")), "");
+        edit("fake_vm.all", "local.addresses");
+        Files.move(directory.resolve(".skep/state"), directory.resolve("lost"));
+        Files.delete(directory.resolve(".skep/state.json"));
+        if (plansFirst) {
+            assertThat(run("plan").err()).contains("recover");
+        }
+
+        assertThat(succeed("recover", "-auto-approve"))
+                .contains("Found and imported: swarm.cluster", "Found and imported: service.web");
+        assertThat(succeed("plan")).contains(" 0 to destroy");
+    }
+
     @Test
     void a_service_that_is_pinned_to_a_server_that_is_let_go_has_no_node() throws IOException {
         edit(

@@ -1,7 +1,9 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Capabilities.LineageSource;
 import io.skep.plans.core.model.Capabilities.Listing;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PartialListException;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * Rebuilds a lost or damaged state from the real infrastructure, without modifying the infrastructure.
@@ -72,8 +75,22 @@ public final class RecoverOperation {
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
         List<OwnedResource> listed =
                 listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), false);
-        State initial = salvaged.filter(state -> !isPlaceholder(state, lineage, listed))
-                .orElseGet(() -> emptyState(topology, lineage.orElseGet(() -> inferLineage(listed))));
+        SortedSet<String> lineages = new TreeSet<>();
+        listed.forEach(owned -> lineages.add(owned.owner().lineage()));
+        if (lineages.isEmpty()
+                && lineage.isEmpty()
+                && salvaged.map(State::isNeverApplied).orElse(true)) {
+            lineages.addAll(lineagesOnHosts(
+                    topology,
+                    salvaged.orElseGet(
+                            () -> emptyState(topology, UUID.randomUUID().toString()))));
+        }
+        State initial = salvaged.filter(state -> !isPlaceholder(state, lineage, lineages))
+                .orElseGet(() -> emptyState(topology, lineage.orElseGet(() -> inferLineage(lineages))));
+        if (lineage.isPresent() && !lineage.get().equals(initial.lineage())) {
+            findings.add("-lineage was not used, because the state has resources under the lineage " + initial.lineage()
+                    + ". To recover the other one, run the command in a directory or workspace without a state.");
+        }
         State withListed = adoptListed(listed, initial);
         RefreshSnapshot refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
         RefreshView view =
@@ -88,22 +105,32 @@ public final class RecoverOperation {
      * Returns whether the state is only a placeholder for the lost one. A plan that finds no state creates an empty
      * one, whose new lineage matches nothing that exists.
      */
-    private static boolean isPlaceholder(State state, Optional<String> lineage, List<OwnedResource> listed) {
+    private static boolean isPlaceholder(State state, Optional<String> lineage, SortedSet<String> lineages) {
         if (lineage.isPresent()) {
             return state.resources().isEmpty() && !lineage.get().equals(state.lineage());
         }
-        return state.isNeverApplied()
-                && !listed.isEmpty()
-                && listed.stream().noneMatch(owned -> owned.owner().lineage().equals(state.lineage()));
+        return state.isNeverApplied() && !lineages.isEmpty() && !lineages.contains(state.lineage());
+    }
+
+    /** Reads the topology's hosts for labels. Those of a driver that lists nothing, such as {@code generic}, are known only so. */
+    private List<String> lineagesOnHosts(Topology topology, State empty) throws InterruptedException {
+        Refresher refresher = new Refresher(context);
+        ReadContext view =
+                refresher.readContext(empty, refresher.refresh(empty, topology.resources(), topology.name()));
+        List<String> lineages = new ArrayList<>();
+        for (ResourceType type : types) {
+            if (type instanceof LineageSource source) {
+                lineages.addAll(source.findLineages(view, context.parallelism()));
+            }
+        }
+        return lineages;
     }
 
     private static State emptyState(Topology topology, String lineage) {
         return State.empty(lineage, topology.name());
     }
 
-    private static String inferLineage(List<OwnedResource> listed) {
-        SortedSet<String> lineages = new TreeSet<>();
-        listed.forEach(owned -> lineages.add(owned.owner().lineage()));
+    private static String inferLineage(SortedSet<String> lineages) {
         if (lineages.size() == 1) {
             return lineages.first();
         }

@@ -71,6 +71,13 @@ public final class Capabilities {
         List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException;
     }
 
+    /** A kind whose labels tell the lineage of a lost state, on hosts that have no labels of their own. */
+    public interface LineageSource {
+
+        /** Returns the lineages beside the context's topology name, on the hosts that a refresh has reached. */
+        List<String> findLineages(ReadContext context, int parallelism) throws InterruptedException;
+    }
+
     /** A kind that can take over existing objects. */
     public interface Importing {
 

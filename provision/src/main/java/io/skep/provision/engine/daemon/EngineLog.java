@@ -59,7 +59,9 @@ final class EngineLog {
         List<String> crashes = run.stream()
                 .filter(line -> line.startsWith("panic: ") || line.startsWith("fatal error: "))
                 .toList();
+        // The usage text that follows an unknown flag says nothing about it.
         List<String> fatal = run.stream()
+                .takeWhile(line -> !line.startsWith("See 'dockerd --help'") && !line.startsWith("Usage:"))
                 .filter(line -> level(line).equals("fatal")
                         || (level(line).isEmpty() && !SYSTEMD_LINE.matcher(line).matches()))
                 .distinct()

@@ -69,7 +69,7 @@ public final class EngineService {
 
     /** Prints the last lines of the engine's journal. */
     public static final Command JOURNAL =
-            Command.readOnly("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
+            Command.readOnly("journalctl", "-u", "docker", "-n", "200", "--no-pager", "-o", "cat");
 
     private EngineService() {}
 

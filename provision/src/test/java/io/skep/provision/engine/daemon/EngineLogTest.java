@@ -23,6 +23,20 @@ class EngineLogTest {
     private static final String CAUSE = "listen tcp 127.0.0.1:22: bind: address already in use";
 
     @Test
+    void quotes_an_unknown_flag_and_not_the_usage_that_follows() {
+        String usage = """
+                Starting docker.service - Docker Application Container Engine...
+                Status: unknown flag: --default-ulimt
+                See 'dockerd --help'.
+                Usage:  dockerd [OPTIONS]
+                  -v, --version    Print version information and quit
+                , Code: 125
+                """;
+
+        assertThat(EngineLog.failureReasons(usage + EXIT)).containsExactly("Status: unknown flag: --default-ulimt");
+    }
+
+    @Test
     void quotes_the_error_that_ended_the_start_and_nothing_of_the_shutdown() {
         String harmless = "time=\"x\" level=error msg=\"failed to mount overlay\"\n";
 
