@@ -152,12 +152,8 @@ public final class PlacementWarnings implements PlanCheck {
         } else if (impact.stranded().isEmpty()) {
             return Optional.empty();
         } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
-            Diagnostic warning = volumes.leftBehindWarning(service, cause(forecast, impact));
             return Optional.of(
-                    forecast.releasedHolders().isEmpty()
-                            ? warning
-                            : warning.withHint(
-                                    "If the service has data on that server, copy it to the service's next node first."));
+                    withFittingHint(volumes.leftBehindWarning(service, cause(forecast, impact)), forecast, impact));
         }
         if (forecast.hasUnknownMountSource()) {
             return Optional.of(Diagnostic.warning(
@@ -170,6 +166,19 @@ public final class PlacementWarnings implements PlanCheck {
                         "Local volume data will be left behind",
                         service + " no longer mounts " + forecast.unmounted() + ". The data stays on its node, unused.")
                 .withHint("If the service still needs that data, keep the mount or copy the data first."));
+    }
+
+    /** The usual hint is for a service of the topology whose node stays. */
+    private static Diagnostic withFittingHint(Diagnostic warning, ServiceForecast forecast, ServiceImpact impact) {
+        if (!forecast.releasedHolders().isEmpty()) {
+            return warning.withHint(
+                    "If the service has data on that server, copy it to the service's next node first.");
+        }
+        return impact.managed()
+                ? warning
+                : warning.withHint(
+                        "To keep the service on its node, first run `docker service update --constraint-add node.hostname==NAME "
+                                + impact.service().name() + "`. If it is meant to move, copy the data first.");
     }
 
     private static String cause(ServiceForecast forecast, ServiceImpact impact) {

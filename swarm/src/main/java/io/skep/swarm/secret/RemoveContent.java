@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -60,10 +61,21 @@ public record RemoveContent(Address address) implements ObjectStep {
             return Entries.NONE;
         }
         Set<String> reported = new HashSet<>();
-        return context.retry(
-                TIMEOUT,
-                "The " + address.kind() + " " + ObjectNames.dockerName(address) + " is still in use",
-                () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId, reported)));
+        try {
+            return context.retry(
+                    TIMEOUT,
+                    "The " + address.kind() + " " + ObjectNames.dockerName(address) + " is still in use",
+                    () -> Managers.executeOnce(
+                            context, manager -> tryRemove(manager, context, address, keepId, reported)));
+        } catch (RemoteException e) {
+            if (reported.isEmpty() || !e.retryable()) {
+                throw e;
+            }
+            // Another attempt would only wait as long again.
+            throw new RemoteException(ErrorText.of(e), false, e)
+                    .advising(NextStep.manual(
+                            "Take it off that service, with `docker service update --" + address.kind() + "-rm`."));
+        }
     }
 
     @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})

@@ -35,7 +35,9 @@ class SharedSecretsTest extends FleetFixture {
         assertThat(output(0, "plan")).doesNotContain(WARNING);
         Files.writeString(directory.resolve("pw.txt"), "second-password");
 
-        assertThat(output(6, "apply", "-auto-approve")).contains(WARNING, "handmade", "waiting, because");
+        assertThat(output(6, "apply", "-auto-approve"))
+                .contains(WARNING, "handmade", "waiting, because")
+                .doesNotContain("attempt 1 of");
         assertThat(output(0, "plan")).contains(WARNING, "handmade");
 
         swarm().removeByHand("services", id);
