@@ -32,6 +32,7 @@ import io.skep.provision.setting.SettingsOrder;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
+import io.skep.provision.timer.NewestBackups;
 import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
@@ -98,6 +99,7 @@ public final class ProvisionTypes {
                 new ClosedPortWarning(),
                 new SettingsCheck(),
                 new ResticCheck(),
+                new NewestBackups(),
                 new OutdatedBackupScripts());
     }
 

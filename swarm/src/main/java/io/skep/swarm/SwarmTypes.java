@@ -7,6 +7,8 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.swarm.backup.LastBackupsFirst;
+import io.skep.swarm.backup.RetentionSurvey;
 import io.skep.swarm.bind.BindSourcesAroundServices;
 import io.skep.swarm.bind.MissingBindSources;
 import io.skep.swarm.build.BuilderSetup;
@@ -136,11 +138,13 @@ public final class SwarmTypes {
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
+                new LastBackupsFirst(),
                 new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumeWriters(),
                 new AnonymousVolumes(),
                 new VolumesAroundHosts(),
+                new RetentionSurvey(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new ManagerCountCheck(),

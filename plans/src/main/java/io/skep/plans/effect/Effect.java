@@ -33,6 +33,9 @@ public sealed interface Effect {
             Map.entry("interrupts-users", InterruptsUsers.class),
             Map.entry("removes-object", RemovesObject.class),
             Map.entry("updates-provider-object", UpdatesProviderObject.class),
+            Map.entry("backs-up", BacksUp.class),
+            Map.entry("expires-snapshots", ExpiresSnapshots.class),
+            Map.entry("retires-data", RetiresData.class),
             Map.entry("hides-data", HidesData.class),
             Map.entry("erases-data", ErasesData.class));
 
@@ -43,6 +46,7 @@ public sealed interface Effect {
     default boolean isLoss() {
         return this instanceof DeletesMachine
                 || this instanceof ErasesData
+                || this instanceof RetiresData
                 || (this instanceof StopsTasks stop && stop.cause() == TaskStop.REMOVE);
     }
 
@@ -54,11 +58,12 @@ public sealed interface Effect {
         return switch (this) {
             case RestartsEngine _, StopsEngine _, RestartsMachine _, StopsMachine _, DeletesMachine _ -> true;
             case ReconfiguresHost _, AnnouncesDrain _, DrainsNode _, InterruptsNode _, DemotesNode _ -> true;
-            case InterruptsUsers _, HidesData _, ErasesData _ -> true;
+            case InterruptsUsers _, HidesData _, RetiresData _, ErasesData _ -> true;
             case StopsTasks stop -> stop.cause() == TaskStop.REMOVE || stop.cause() == TaskStop.REPLACE;
             case StartsEngine _, StartsMachine _, EndsMembership _, JoinsSwarm _, PromotesNode _, UpdatesNode _ ->
                 false;
             case UnlocksNode _, ReturnsNode _, RemovesObject _, UpdatesProviderObject _, ClosesPorts _ -> false;
+            case BacksUp _, ExpiresSnapshots _ -> false;
         };
     }
 
@@ -139,6 +144,15 @@ public sealed interface Effect {
 
     /** Makes a host's engine start without the images that it has. Their files stay, and the previous settings bring them back. */
     record HidesData(Address subject) implements Effect {}
+
+    /** Saves a declared volume's data in its repository, before the plan takes the volume away. */
+    record BacksUp(Address subject) implements Effect {}
+
+    /** Makes a volume's next backup remove snapshots that it would have kept. The subject is the {@code backup} resource. */
+    record ExpiresSnapshots(Address subject) implements Effect {}
+
+    /** Takes a declared volume out of use. Its host keeps the data as an old copy. */
+    record RetiresData(Address subject) implements Effect {}
 
     /** Deletes data for good. */
     record ErasesData(Address subject, LossKind kind) implements Effect {}

@@ -33,5 +33,8 @@ public enum LossKind {
     CONTAINERS,
     /** Local volumes that skep does not own, on a machine that is deleted or an engine that is uninstalled. */
     @JsonProperty("unmanaged_volumes")
-    UNMANAGED_VOLUMES
+    UNMANAGED_VOLUMES,
+    /** Snapshots that the next backup removes, because {@code keep} has become shorter. */
+    @JsonProperty("snapshots")
+    SNAPSHOTS
 }

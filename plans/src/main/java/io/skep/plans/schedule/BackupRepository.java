@@ -1,5 +1,6 @@
 package io.skep.plans.schedule;
 
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
@@ -8,21 +9,13 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.schedule.Snapshot.Quality;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,17 +23,17 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param spec has its secrets
  */
-public record BackupRepository(BackupSpec spec, String topology, Address host) {
+public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
 
     private static final String SCRIPT = Scripts.load(BackupRepository.class, "repository.sh");
     private static final String MARKER = "skep-repository";
-    private static final String SERIES = "series:";
+
     private static final String TOO_OLD = "unsupported repository version";
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int ABSENT = 10;
 
     public static BackupRepository on(ReadContext context, BackupSpec spec, Address host) {
-        return new BackupRepository(spec, context.ownership().topology(), host);
+        return new BackupRepository(spec, context.ownership(), host);
     }
 
     /** Returns whether this is a command of this class. */
@@ -48,10 +41,10 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
         return command.line().contains("' " + MARKER + " ");
     }
 
-    /** Returns the volume's snapshots, oldest first, or empty if the repository certainly does not exist. */
-    public Optional<List<Snapshot>> snapshots(ReadContext context) throws RemoteException, InterruptedException {
+    /** Returns the repository's snapshots, or empty if it certainly does not exist. */
+    public Optional<SnapshotListing> snapshots(ReadContext context) throws RemoteException, InterruptedException {
         CommandResult result = context.connectReadOnly(host).query(listCommand());
-        Optional<List<Snapshot>> snapshots = snapshots(result);
+        Optional<SnapshotListing> snapshots = snapshots(result);
         if (result.isSuccess() && !unreadable(result).isEmpty()) {
             context.progress("warning: the repository of volume " + spec.volume()
                     + " has a snapshot that cannot be read, and that may be the newest: " + unreadable(result));
@@ -60,9 +53,7 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
     }
 
     public Command listCommand() {
-        return withSettings(Command.readOnly(words(Stream.concat(
-                Stream.of("snapshots", "--json", "--no-lock", "--host=" + topology),
-                Stream.of(Quality.values()).map(quality -> "--tag=" + quality.tag(spec.volume()))))));
+        return withSettings(Command.readOnly(words(Stream.of("snapshots", "--json", "--no-lock"))));
     }
 
     /** Returns the repository's format, or empty if it certainly does not exist. An old restic names it by refusing it. */
@@ -89,40 +80,26 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
     }
 
     private Command withSettings(Command command) {
-        return command.withInput(spec.exports(topology).getBytes(StandardCharsets.UTF_8))
+        return command.withInput(spec.exports(owner.topology()).getBytes(StandardCharsets.UTF_8))
                 .withTimeout(LIMIT.multipliedBy(2));
     }
 
     /** Reads the result of {@link #listCommand}. */
-    public Optional<List<Snapshot>> snapshots(CommandResult result) throws RemoteException {
+    public Optional<SnapshotListing> snapshots(CommandResult result) throws RemoteException {
         if (result.exitCode() == ABSENT) {
             return Optional.empty();
         }
         requireSuccess(result);
-        // A new tag makes a new snapshot, and append-only storage keeps the old one too.
-        Map<String, Snapshot> byOriginal = new LinkedHashMap<>();
+        SnapshotListing listing;
         try {
-            for (JsonNode entry : JsonMapper.shared().readTree(result.stdout())) {
-                byOriginal.merge(
-                        entry.path("original").asString(entry.path("id").asString("")),
-                        snapshot(entry),
-                        BinaryOperator.maxBy(Comparator.comparing(Snapshot::quality)));
-            }
+            listing = SnapshotListing.parse(JsonMapper.shared().readTree(result.stdout()), owner, spec.volume());
         } catch (JacksonException | DateTimeParseException _) {
             throw failure("restic printed no list of snapshots");
         }
-        if (!unreadable(result).isEmpty() && byOriginal.values().stream().noneMatch(Snapshot::isGood)) {
+        if (!unreadable(result).isEmpty() && listing.own().stream().noneMatch(Snapshot::isGood)) {
             throw failure("a snapshot cannot be read: " + unreadable(result));
         }
-        return Optional.of(byOriginal.values().stream()
-                .sorted(Comparator.comparing(Snapshot::time))
-                .map(each -> new Snapshot(
-                        each.id(),
-                        each.time().truncatedTo(ChronoUnit.SECONDS),
-                        each.quality(),
-                        each.series(),
-                        each.atRest()))
-                .toList());
+        return Optional.of(listing);
     }
 
     /** Standard error may also have what sudo or the login shell printed. */
@@ -130,25 +107,6 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
         return Scripts.answers(result.stderr().lines())
                 .getOrDefault("unreadable", List.of(""))
                 .getFirst();
-    }
-
-    private Snapshot snapshot(JsonNode entry) {
-        List<String> tags =
-                entry.path("tags").valueStream().map(tag -> tag.asString("")).toList();
-        String id = entry.path("id").asString("");
-        return new Snapshot(
-                id.substring(0, Math.min(8, id.length())),
-                OffsetDateTime.parse(entry.path("time").asString("")).toInstant(),
-                Stream.of(Quality.values())
-                        .filter(quality -> tags.contains(quality.tag(spec.volume())))
-                        .findFirst()
-                        .orElse(Quality.INCOMPLETE),
-                tags.stream()
-                        .filter(tag -> tag.matches(SERIES + "\\d{1,18}"))
-                        .map(tag -> tag.substring(SERIES.length()))
-                        .findFirst()
-                        .orElse(""),
-                tags.contains("at-rest"));
     }
 
     /** Fails with restic's message if a command of this class has failed. */

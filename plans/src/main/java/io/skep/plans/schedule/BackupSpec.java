@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -83,7 +84,7 @@ public record BackupSpec(
                             "keep",
                             new Type.MapOf(new Type.Number(true), false),
                             Entries.NONE,
-                            "How many snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
+                            "How many scheduled snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
                     Attribute.optional(
                             "command",
                             new Type.ListOf(TEXT, true),
@@ -109,6 +110,17 @@ public record BackupSpec(
 
     public static BackupSpec of(Entries spec) {
         return READER.read(spec);
+    }
+
+    public Retention retention() {
+        return new Retention(keep);
+    }
+
+    /** Returns a spec without the fields that can be sensitive. What is left decides the scripts. */
+    public static Entries withoutCredentials(Entries spec) {
+        SortedMap<String, Value> fields = new TreeMap<>(spec.entries());
+        fields.keySet().removeAll(Set.of("repository", "password", "environment"));
+        return new Entries(fields);
     }
 
     /** Returns the errors in a block, by field. */

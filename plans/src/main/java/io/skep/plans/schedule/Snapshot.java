@@ -3,6 +3,8 @@ package io.skep.plans.schedule;
 import io.skep.plans.text.Wording;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +14,11 @@ import java.util.Optional;
  *
  * @param series tells this volume's snapshots from those of an earlier volume of its name; empty if skep 0.3.0 created the volume
  * @param atRest whether the backup's command was skipped, because nothing used the volume
+ * @param manual whether skep asked for it, by {@code skep volume backup} or before removing the volume
+ * @param offset that of the host's time zone, in which restic counts days and weeks
  */
-public record Snapshot(String id, Instant time, Quality quality, String series, boolean atRest) {
+public record Snapshot(
+        String id, Instant time, Quality quality, String series, boolean atRest, boolean manual, ZoneOffset offset) {
 
     public static final String LATEST = "latest";
 
@@ -50,6 +55,11 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
         }
     }
 
+    /** Creates a snapshot that a schedule took on a host whose time zone is UTC. */
+    public Snapshot(String id, Instant time, Quality quality, String series, boolean atRest) {
+        this(id, time, quality, series, atRest, false, ZoneOffset.UTC);
+    }
+
     public boolean isGood() {
         return quality == Quality.GOOD;
     }
@@ -59,10 +69,19 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
         return series.isEmpty() ? 0 : Long.parseLong(series);
     }
 
+    Snapshot inWholeSeconds() {
+        return new Snapshot(id, time.truncatedTo(ChronoUnit.SECONDS), quality, series, atRest, manual, offset);
+    }
+
+    /** Returns what the series of a volume and of its restores have in common. */
+    long family() {
+        return rank() / FAMILY;
+    }
+
     /** Returns this snapshot as it counts for a volume of the given series. */
     public Snapshot forSeries(long own) {
         return isGood() && rank() / FAMILY > own / FAMILY
-                ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest)
+                ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest, manual, offset)
                 : this;
     }
 

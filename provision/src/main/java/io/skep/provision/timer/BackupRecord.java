@@ -146,7 +146,8 @@ public record BackupRecord(
                                 .map(name -> name + " " + files.get(state + name) + "\n")
                                 .collect(Collectors.joining("", outdated ? "outdated script\n" : "", "")),
                         ""));
-            } else if (command.line().equals(RunBackup.command(timer).line())) {
+            } else if ((command.line() + " ")
+                    .startsWith(RunBackup.command(timer).line() + " ")) {
                 records.forEach(name -> files.remove(state + name));
                 return Optional.of(new CommandResult(0, "a simulated host reaches no repository\n", ""));
             }

@@ -1,17 +1,25 @@
 package io.skep.provision.timer;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
+import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
+import io.skep.provision.engine.daemon.EngineFiles;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The scripts that back up a declared volume and run its drill. They leave the records that {@link BackupRecord} reads. */
 final class BackupScript {
 
     static final String RECORDS = Scripts.load(BackupScript.class, "records.sh");
+
+    private static final String BACKUP = Scripts.load(BackupScript.class, "backup.sh");
+
+    /** The SHA-256 of the end of the file that skep 0.4.0 wrote, from its {@code backup.sh} on. */
+    private static final String DIGEST_OF_0_4 = "22cf7c62b088d879ee63a87ad1184f59ed16464ba0dc838a572d7f9986013f06";
 
     private BackupScript() {}
 
@@ -31,9 +39,7 @@ final class BackupScript {
 
     /** Returns the backup's script, and then the drill's. Uses none of the fields that can be sensitive. */
     static List<TimerScript> of(BackupSpec spec) {
-        String keep = spec.keep().entrySet().stream()
-                .map(period -> "--keep-" + period.getKey() + "=" + period.getValue())
-                .collect(Collectors.joining(" "));
+
         TimerScript backup = script(
                 spec,
                 timerOf(spec.volume()),
@@ -43,15 +49,38 @@ final class BackupScript {
                 dump() { patience=86400; docker exec "$task" %s; }
                 """.formatted(
                                         spec.stop(),
-                                        Command.singleQuote(keep),
+                                        Command.singleQuote(spec.retention().options()),
                                         !spec.command().isEmpty(),
                                         spec.drill().isPresent(),
                                         Command.quoteAll(spec.command()))
                         + BackupSpec.ANONYMOUS_VOLUMES
-                        + Scripts.load(BackupScript.class, "backup.sh"),
-                "back_up");
+                        + BACKUP,
+                "manual_seconds=" + spec.retention().manualLife().toSeconds() + "\nback_up");
         return Stream.concat(Stream.of(backup), spec.drill().map(drill -> drill(spec, drill)).stream())
                 .toList();
+    }
+
+    /** Returns whether a file is what an earlier release wrote for a script. The code of 0.3.0 differs from spec to spec, and is known by one line. */
+    static boolean isFromEarlierRelease(String file, TimerScript script) {
+        if (file.lines().anyMatch(BackupRecord.OUTDATED_LINE::equals)) {
+            return true;
+        }
+        String current = TimerFile.render(script);
+        int end = current.lastIndexOf(BACKUP);
+        return end >= 0
+                && file.startsWith(current.substring(0, end))
+                && TimerCommands.digest(file.substring(end)).equals(DIGEST_OF_0_4);
+    }
+
+    /** Replaces the script of an earlier release, which would take any backup for a scheduled one, and apply {@code keep}. */
+    static void update(Connection connection, Address host, BackupSpec spec)
+            throws RemoteException, InterruptedException {
+        List<TimerScript> scripts = of(spec);
+        String timer = timerOf(spec.volume());
+        if (isFromEarlierRelease(
+                EngineFiles.readText(connection, TimerCommands.DIRECTORY + timer), scripts.getFirst())) {
+            new TimerCommands(timer).install(connection, host, scripts);
+        }
     }
 
     private static TimerScript drill(BackupSpec spec, BackupSpec.Drill drill) {

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -72,10 +73,9 @@ public final class BackupType extends TimerType implements Diffing {
         return BackupScript.of(BackupSpec.of(spec));
     }
 
-    /** The code of 0.3.0 differs from spec to spec, so it is known by one line. */
     @Override
     boolean isFromEarlierRelease(String file, TimerScript script) {
-        return file.lines().anyMatch(BackupRecord.OUTDATED_LINE::equals);
+        return BackupScript.isFromEarlierRelease(file, script);
     }
 
     /**
@@ -164,6 +164,12 @@ public final class BackupType extends TimerType implements Diffing {
     }
 
     @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return Stream.concat(LastBackup.ifNeeded(delete, context).stream(), super.deleteSteps(delete, context).stream())
+                .toList();
+    }
+
+    @Override
     protected Step configure(Address address, Entries spec) {
         return new InstallBackupTimer(address, hostOf(address, spec), spec);
     }
@@ -195,13 +201,29 @@ public final class BackupType extends TimerType implements Diffing {
                 InstallBackupTimer.class,
                 "remove-backup-timer",
                 RemoveBackupTimer.class,
+                "last-backup",
+                LastBackup.class,
                 "run-backup",
                 RunBackup.class,
                 "run-drill",
                 RunDrill.class);
     }
 
-    record InstallBackupTimer(Address address, Address target, Entries spec) implements Step.Harmless {
+    record InstallBackupTimer(Address address, Address target, Entries spec) implements Step {
+
+        /** {@code keep} counts each volume by itself, so it removes nothing of one that is replaced. */
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            boolean shortens = !(context.change(address.as(Kinds.VOLUME)) instanceof Change.Replace)
+                    && context.valuesBefore(address)
+                            .map(before -> BackupSpec.of(BackupSpec.withoutCredentials(before))
+                                    .retention())
+                            .filter(BackupSpec.of(BackupSpec.withoutCredentials(spec))
+                                    .retention()::keepsLessThan)
+                            .isPresent();
+            return shortens ? List.of(new Effect.ExpiresSnapshots(address)) : List.of();
+        }
+
         @Override
         public String title() {
             return "Install the backup timer of volume " + BackupSpec.of(spec).volume() + " on " + target.label();

@@ -10,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
 import java.util.List;
@@ -40,7 +41,7 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
         Address host = OnHostType.hostOf(address, spec);
         Connection connection = context.connect(host);
         BackupRepository repository = BackupRepository.on(context, backup, host);
-        Optional<List<Snapshot>> snapshots = repository.snapshots(context);
+        Optional<List<Snapshot>> snapshots = repository.snapshots(context).map(SnapshotListing::own);
         if (snapshots.isEmpty()) {
             repository.requireSuccess(connection.run(repository.initCommand()));
             context.progress("note: initialized the repository of volume " + backup.volume()

@@ -10,6 +10,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.util.List;
@@ -17,19 +18,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs a volume's backup script now. The backup goes on if skep stops waiting for it.
+ * Makes a manual backup, which pushes out no other snapshot. It goes on if skep stops waiting for it.
  *
+ * @param spec the spec of the backups, without its credentials
  * @param stamp is new for each backup, or else the host would answer with the result of an earlier one
  */
-public record RunBackup(Address address, Address target, String volume, String stamp) implements Step {
+public record RunBackup(Address address, Address target, Entries spec, String stamp) implements Step {
 
-    static Command command(String timer) {
-        return Command.mutating("sh", TimerCommands.DIRECTORY + timer, "now").withTimeout(Duration.ofDays(7));
+    static Command command(String timer, String... arguments) {
+        return Command.mutating(
+                        Stream.concat(Stream.of("sh", TimerCommands.DIRECTORY + timer, "now"), Stream.of(arguments))
+                                .toArray(String[]::new))
+                .withTimeout(Duration.ofDays(7));
     }
 
     @Override
     public String title() {
-        return "Back up volume " + volume + " on " + target.label();
+        return "Back up volume " + BackupSpec.of(spec).volume() + " on " + target.label();
     }
 
     @Override
@@ -45,13 +50,28 @@ public record RunBackup(Address address, Address target, String volume, String s
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        return runTimer(context, target, BackupScript.timerOf(volume), "the backup of volume " + volume);
+        return backUp(context, "manual");
+    }
+
+    /** Runs the script for an occasion that {@code backup.sh} knows. */
+    Entries backUp(ApplyContext context, String occasion) throws RemoteException, InterruptedException {
+        BackupSpec backup = BackupSpec.of(spec);
+        BackupScript.update(context.connect(target), target, backup);
+        return runTimer(
+                context,
+                target,
+                context.stepId() + "-" + stamp,
+                command(
+                        BackupScript.timerOf(backup.volume()),
+                        occasion,
+                        context.ownership().lineage()),
+                "the backup of volume " + backup.volume());
     }
 
     @RequiresEffect(Effect.InterruptsUsers.class)
-    static Entries runTimer(ApplyContext context, Address target, String timer, String subject)
+    static Entries runTimer(ApplyContext context, Address target, String runId, Command command, String subject)
             throws RemoteException, InterruptedException {
-        CommandResult result = context.connect(target).runDetached(context.stepId(), command(timer), line -> {
+        CommandResult result = context.connect(target).runDetached(runId, command, line -> {
             if (!line.isBlank()) {
                 context.progress(line);
             }

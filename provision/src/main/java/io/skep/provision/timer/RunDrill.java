@@ -27,6 +27,11 @@ public record RunDrill(Address address, Address target, String volume, String st
     @Override
     @WithoutEffect("a drill starts and removes only its own containers and volumes")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        return RunBackup.runTimer(context, target, BackupScript.drillTimerOf(volume), "the drill of volume " + volume);
+        return RunBackup.runTimer(
+                context,
+                target,
+                context.stepId(),
+                RunBackup.command(BackupScript.drillTimerOf(volume)),
+                "the drill of volume " + volume);
     }
 }

@@ -64,7 +64,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
     abstract List<TimerScript> scripts(Entries spec);
 
     /**
-     * Returns whether a file is what skep 0.3.0 wrote for this script. Such a file is not drift. It stays until the resource is
+     * Returns whether a file is what an earlier release wrote for this script. Such a file is not drift. It stays until the resource is
      * updated or replaced.
      */
     abstract boolean isFromEarlierRelease(String file, TimerScript script);

@@ -2,12 +2,15 @@
 # Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep, $drills and $service are the
 # settings of the backup block, and dump runs its command, if $dumps.
 #
+# A backup that skep asks for is a manual one, or the last one before the volume is removed. Its snapshot has the tag run:manual. It
+# neither counts for $keep nor applies it, and a scheduled backup removes it once it is $manual_seconds old.
+#
 # To stop a service without a manager, this moves the data aside. Running containers keep their mount, the engine cannot start new
 # ones, and the swarm keeps trying until the data is back. A link to itself takes the data's place. The engine removes no volume whose
 # path it cannot resolve, which matters after its restart, when the keeper cannot start either.
 
 # A link that each backup updates, so that the data can be put back without the engine.
-volume=$state/volume aside=false others='' skipped=false
+volume=$state/volume aside=false others='' stopped='' skipped=false
 
 lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && flock "$@" 8; }
 
@@ -67,10 +70,44 @@ users() {
     printf %s "$all" | sed '/^skep-keeper-[0-9]* $/d'
 }
 
+# Prints the services that have a task on the volume which runs, and has passed its health check if it has one.
+working_services() {
+    all=$(containers --format '{{.Label "com.docker.swarm.service.name"}} {{.Status}}') || return
+    printf '%s\n' "$all" | grep -vE 'health: starting|unhealthy' | cut -d ' ' -f 1
+}
+
+# A task that runs on a full disk may still serve, but the engine could not start another. Only a write tells what root may use.
+require_room_for_task() {
+    has_room=true
+    head -c 4194304 /dev/urandom > room 2> /dev/null || has_room=false
+    rm -f room
+    $has_room || fail "the disk of $root is full, so the service was not stopped: it could not start again. Free some space"
+}
+
+await_services() {
+    [ -n "$stopped" ] || return 0
+    failure='the engine does not respond'
+    echo 'waiting for the tasks to run again'
+    for _ in $(seq 150); do
+        # A move may have taken the volume and its tasks away since.
+        [ -L "$volume/skep-copy" ] || return 0
+        working=$(working_services)
+        missing=
+        for each in $stopped; do printf '%s\n' "$working" | grep -qxF "$each" || missing=$each; done
+        [ -n "$missing" ] || return 0
+        sleep 2
+    done
+    fail "the snapshot is saved, but service $missing has not come back within 5 minutes. To see why, run: skep ps $missing -all"
+}
+
 # The repository is opened first, so that the service does not wait for its lock. A container may just be starting.
 stop_tasks() {
     try cat config > /dev/null
     failure='the tasks cannot be stopped'
+    if ! $last_one; then
+        require_room_for_task
+        stopped=$(working_services)
+    fi
     mkdir -p stopped
     aside=true
     mv _data stopped/_data
@@ -89,13 +126,14 @@ stop_tasks() {
 # Each snapshot starts as an incomplete one, so that no failure and no kill can leave a bad one that looks good.
 save() {
     failure='the engine does not respond'
-    outside=$(anonymous_volumes "$root/volumes" "$name")
+    outside=
+    $last_one || outside=$(anonymous_volumes "$root/volumes" "$name")
     reason=incomplete some_file=$(find _data -type f | head -n 1)
     [ -n "$outside$(find _data ! -type d | head -n 1)" ] || reason=empty
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
     began=$(date +%s)
-    try backup --host "$topology" --tag "$name:$reason$series$($skipped && echo ,at-rest)" _data
+    try backup --host "$topology" --tag "$name:$reason$series$marks$($skipped && echo ,at-rest)" _data
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
     if [ -n "$some_file" ] && grep -q '^processed 0 files' "$run/log"; then fail 'the snapshot is incomplete, because the volume lost all its files meanwhile'; fi
@@ -110,13 +148,23 @@ save() {
     fi
 }
 
+remove_expired_manual() {
+    try snapshots --no-lock --compact --host "$topology" \
+        $(for each in '' :incomplete :empty :failed-drill; do echo "--tag=$name$each$series,run:manual"; done) > /dev/null
+    oldest=$(date -d "@$(($(date +%s) - manual_seconds))" '+%Y-%m-%d %H:%M:%S')
+    expired=$(grep '^[0-9a-f]\{8\}  ' "$run/log" | awk -v oldest="$oldest" '$2 " " $3 < oldest { print $1 }' | grep -vxF "$spared" || :)
+    [ -z "$expired" ] || try forget --prune $expired
+}
+
 # Each set of tags is a group of its own. The snapshot that a drill last proved stays, because the later ones may all be unusable.
 # So does the one that a drill is checking.
 remove_old() {
+    spared=
+    if $drills; then spared=$(readlink "$run-drill/checking" || :; readlink "$run-drill/proven" || readlink "$state-drill/proven" || :); fi
+    remove_expired_manual
     set -- --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
-        --tag "$name:failed-drill$series" --group-by host,tags $keep
+        --tag "$name:failed-drill$series" --group-by host,tags --keep-tag run:manual $keep
     if $drills; then
-        spared=$(readlink "$run-drill/checking" || :; readlink "$run-drill/proven" || readlink "$state-drill/proven" || :)
         try forget --dry-run --compact "$@" > /dev/null
         old=$(sed -n '/^remove [0-9]* snapshots:$/,/^\([0-9]* snapshots\)\{0,1\}$/s/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log")
         if [ -n "$spared" ] && echo "$old" | grep -qxF "$spared"; then set -- $(echo "$old" | grep -vxF "$spared" || :); fi
@@ -124,7 +172,17 @@ remove_old() {
     [ $# = 0 ] || try forget --prune "$@"
 }
 
-back_up() { # [now]
+# The volume's services are being removed, so no command can run. Files at rest need none.
+prepare_last() {
+    failure='the engine does not respond'
+    running=$(users)
+    if [ -n "$running" ]; then stop=true; else stop=false; fi
+    if $dumps; then marks=$marks,at-rest; fi
+}
+
+back_up() { # [now [manual|last LINEAGE]]
+    marks=${2:+,run:manual,lineage:$3} last_one=false
+    [ "${2-}" != last ] || last_one=true
     begin "$@"
     failure='the volume cannot be prepared'
     [ "$(readlink "$volume")" = "$root/volumes/$name" ] || { ln -sfn "$root/volumes/$name" "$volume"; sync "$state"; }
@@ -135,13 +193,13 @@ back_up() { # [now]
     read_series
     unlock
     cd -P "$volume" || exit
-    if $dumps; then run_dump; fi
+    if $last_one; then prepare_last; elif $dumps; then run_dump; fi
     save
     cd /
     exec 8>&-
     if [ $reason = empty ]; then
         find_newest "$name"
-        [ -z "$newest" ] || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"
+        [ -z "$newest" ] || $last_one || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"
         echo "warning: volume $name has no files, so this snapshot is not a good one. If a service should have written some, check its mount's target"
         record empty "$began"
     else
@@ -154,6 +212,8 @@ back_up() { # [now]
         [ "$taken" -le $(($(date +%s) + 3600)) ] ||
             fail "snapshot $newest is dated in the future, so a restore would take it, and keep would remove this one. Correct the clock, or remove it with restic forget"
     fi
+    await_services
+    [ -z "$marks" ] || keep=
     if [ -n "$keep" ] && $skipped; then
         echo 'no snapshot is removed until the command has run'
     elif [ -n "$keep" ] && $drills && { [ ! -L "$state-drill/good" ] || [ -L "$state-drill/failure" ] || [ -L "$run-drill/failure" ]; }; then

@@ -227,18 +227,24 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return context.change(volume) instanceof Change.Create
                 && LocalVolumeSpec.before(context, volume).isEmpty()
                 && context.spec(volume.as(Kinds.BACKUP)).isPresent()
-                && !context.isReplacementRequested(volume);
+                && !context.isReplacementRequested(volume)
+                && EarlierData.returningCopy(context, volume).isEmpty();
     }
 
     private static List<Step> localSteps(Address volume, PlanContext context) {
         VolumeRoutes routes = new VolumeRoutes(context);
-        if (!isRestored(context, volume)) {
+        Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
+        if (returning.isPresent()) {
+            OldCopy copy = returning.get();
+            Step rename = new RestoreOldCopy(volume, copy.host(), copy.volume(), copy.host(), copy.name(), false);
+            return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
+                    .toList();
+        } else if (!isRestored(context, volume)) {
             return routes.steps(volume).stream()
                     .map(step -> step instanceof PlaceVolume place
                                     && maySucceedAnother(context, volume)
                                     && !VolumeSurvey.of(context).hasSnapshots(volume)
-                            ? place.unlessBackedUp(
-                                    context.spec(volume.as(Kinds.BACKUP)).orElseThrow())
+                            ? place.unlessBackedUp(backupToCheck(context, volume))
                             : step)
                     .toList();
         }
@@ -256,6 +262,14 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 RestoreVolume.LOST));
     }
 
+    /** If the plan could not read the repository, the step also looks for snapshots under other names. */
+    private static Entries backupToCheck(PlanContext context, Address volume) {
+        Entries backup = context.spec(volume.as(Kinds.BACKUP)).orElseThrow();
+        return VolumeSurvey.of(context).snapshots().containsKey(volume)
+                ? backup
+                : backup.with(PlaceVolume.DECLARED, Values.texts(EarlierData.declaredNames(context)));
+    }
+
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         if (!isLocal(delete.before())) {
@@ -267,10 +281,18 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 (context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace)
                         ? losesMachine(context, host)
                         : VolumeRoutes.isLost(context, delete.address());
-        return Stream.of(false, true)
-                .limit(goesWithMachine ? 1 : 2)
-                .<Step>map(erase -> new RemoveLocalVolume(delete.address(), host, before.name(), erase))
-                .toList();
+        Address volume = delete.address();
+        if (goesWithMachine) {
+            return List.of(new RemoveLocalVolume(volume, host, before.name(), false));
+        } else if (context.erasesVolumes() || VolumeRoutes.isLost(context, volume)) {
+            return List.of(
+                    new RemoveLocalVolume(volume, host, before.name(), false),
+                    new RemoveLocalVolume(volume, host, before.name(), true));
+        }
+        boolean blockRemoved = context.change(volume) instanceof Change.Delete && !VolumeRoutes.leaves(context, host);
+        return List.of(
+                new RetireVolume(volume, host, before.name(), false, blockRemoved),
+                new RetireVolume(volume, host, before.name(), true, blockRemoved));
     }
 
     static boolean losesMachine(PlanContext context, Address host) {
@@ -293,6 +315,12 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 PlaceVolume.class,
                 "RestoreVolume",
                 RestoreVolume.class,
+                "RestoreOldCopy",
+                RestoreOldCopy.class,
+                "EraseOldCopy",
+                EraseOldCopy.class,
+                "RetireVolume",
+                RetireVolume.class,
                 "RemoveKeeper",
                 RemoveKeeper.class,
                 "RemoveLocalVolume",

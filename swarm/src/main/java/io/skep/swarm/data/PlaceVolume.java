@@ -12,6 +12,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -30,6 +31,9 @@ import java.util.SortedMap;
  * @param spec the fields of {@link Fields}, and the spec of the backups if their repository must have no snapshot with files
  */
 public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
+
+    /** A field beside those of the backups: the names of all declared volumes, if the plan has not read the repository. */
+    static final String DECLARED = "declared";
 
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
 
@@ -102,8 +106,10 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                         .advising(NextStep.skep("plan"));
             } else if (volume.equals(address)) {
                 if (spec.get(Kinds.BACKUP) instanceof Entries backup) {
-                    requireNoSnapshot(context, BackupSpec.of(context.resolve(backup)));
+                    requireNoSnapshot(
+                            context, BackupSpec.of(context.resolve(backup)), Values.textsOf(backup, DECLARED));
                 }
+                noteOldCopy(context, location, entry.getValue());
                 new VolumeGate(context, List.of(entry.getValue()), 0)
                         .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
             }
@@ -115,12 +121,23 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         return VolumeOutputs.toStored(context, copy, copy.read(context));
     }
 
-    private void requireNoSnapshot(ApplyContext context, BackupSpec backup)
+    /** A plan cannot look for old copies on a server whose engine it has yet to set up. */
+    private void noteOldCopy(ApplyContext context, VolumeLocation location, String name) {
+        location.answers().entrySet().stream()
+                .filter(answer -> answer.getKey().host().equals(host)
+                        && !answer.getValue().has("unmarked"))
+                .flatMap(answer -> OldCopy.in(host, answer.getValue()).stream())
+                .max(OldCopy.BY_TIME)
+                .ifPresent(copy -> context.progress("note: volume " + name
+                        + " starts empty. To bring back its old copy, run: " + copy.restoreCommand(name)));
+    }
+
+    private void requireNoSnapshot(ApplyContext context, BackupSpec backup, List<String> declared)
             throws RemoteException, InterruptedException {
+        SnapshotListing listing =
+                BackupRepository.on(context, backup, host).snapshots(context).orElse(SnapshotListing.NONE);
         Optional<Snapshot> newest =
-                BackupRepository.on(context, backup, host).snapshots(context).orElse(List.of()).reversed().stream()
-                        .filter(Snapshot::hasFiles)
-                        .findFirst();
+                listing.own().reversed().stream().filter(Snapshot::hasFiles).findFirst();
         if (newest.isPresent()) {
             throw new RemoteException(
                             "volume " + backup.volume() + " was not created empty, because its repository has "
@@ -129,6 +146,12 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                     .advising(NextStep.manual(
                             "The next plan that refreshes offers to restore the newest good snapshot. To start with an empty volume"
                                     + " instead, add -replace=" + Command.quote(address.toString()) + "."));
+        } else if (!declared.isEmpty()) {
+            EarlierData.describeOtherNames(
+                            backup.volume(),
+                            listing.possiblyRenamed(context.ownership().topology(), backup.volume(), declared),
+                            context.now())
+                    .ifPresent(text -> context.progress("warning: " + text));
         }
     }
 }

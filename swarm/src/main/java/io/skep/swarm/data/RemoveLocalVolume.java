@@ -11,9 +11,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Removes a declared volume, in two steps. The first stops its tasks and records that the data is given up, so that an interrupted
+ * Erases a declared volume, in two steps. The first stops its tasks and records that the data is given up, so that an interrupted
  * removal is not taken for a loss. The second erases the data. Old copies stay.
  */
 public record RemoveLocalVolume(Address address, Address host, String name, boolean erase) implements Step {
@@ -36,19 +37,32 @@ public record RemoveLocalVolume(Address address, Address host, String name, bool
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         if (!erase) {
-            if (!Managers.hasNoSwarm(context)) {
-                new VolumeGate(context, List.of(name), 0).close(List.of());
-            }
-            return VolumeOutputs.RELEASED;
+            return release(context, name);
         }
+        Optional<VolumeCopy> copy = stopUsing(context, address, name, host);
+        if (copy.isPresent()) {
+            copy.get().erase(context);
+        }
+        return Entries.NONE;
+    }
+
+    /** Stops the volume's tasks, and returns the outputs of a volume that is given up. */
+    static Entries release(ApplyContext context, String name) throws RemoteException, InterruptedException {
+        if (!Managers.hasNoSwarm(context)) {
+            new VolumeGate(context, List.of(name), 0).close(List.of());
+        }
+        return VolumeOutputs.RELEASED;
+    }
+
+    /** Returns the newest copy once no container uses it. Any other becomes an old copy. */
+    static Optional<VolumeCopy> stopUsing(ApplyContext context, Address address, String name, Address host)
+            throws RemoteException, InterruptedException {
         VolumeLocation location =
                 VolumeLocation.find(context, address, name, host).requireKnown(name);
         if (location.newest().isPresent()) {
-            VolumeCopy copy = location.newest().get();
-            VolumeMove.retire(context, location, copy.host());
-            copy.stopTasks(context, Duration.ofMinutes(5));
-            copy.erase(context);
+            VolumeMove.retire(context, location, location.newest().get().host());
+            location.newest().get().stopTasks(context, Duration.ofMinutes(5));
         }
-        return Entries.NONE;
+        return location.newest();
     }
 }

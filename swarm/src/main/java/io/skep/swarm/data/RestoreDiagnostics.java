@@ -25,7 +25,7 @@ final class RestoreDiagnostics {
         if (!hasBackups
                 || (survey.snapshots().containsKey(volume)
                         && survey.newestSnapshot(volume).isEmpty())) {
-            List<Snapshot> snapshots = survey.snapshots().getOrDefault(volume, List.of());
+            List<Snapshot> snapshots = survey.ownSnapshots(volume);
             return Diagnostic.error(
                             "Volume is lost",
                             loss
@@ -63,8 +63,7 @@ final class RestoreDiagnostics {
         return Optional.of(Diagnostic.warning(
                                 "Snapshots are not restored",
                                 found + "." + others
-                                        + Snapshot.describePassedOver(
-                                                survey.snapshots().getOrDefault(volume, List.of()))
+                                        + Snapshot.describePassedOver(survey.ownSnapshots(volume))
                                         + " skep keeps them, but the first backup of the new volume becomes the newest.")
                         .withHint("To use one, run `skep volume snapshots " + name
                                 + "` after this apply, and restore it with -snapshot."))
@@ -80,7 +79,7 @@ final class RestoreDiagnostics {
         return Diagnostic.warning(
                         "Volume is restored from a backup",
                         reason + ". This plan restores " + snapshot + "." + cost
-                                + Snapshot.describePassedOver(survey.snapshots().getOrDefault(volume, List.of()))
+                                + Snapshot.describePassedOver(survey.ownSnapshots(volume))
                                 + BackupSpec.of(context.spec(volume.as(Kinds.BACKUP))
                                                 .orElse(Entries.NONE))
                                         .describeDump(survey.newestSnapshot(volume)))

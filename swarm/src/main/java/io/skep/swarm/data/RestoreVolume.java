@@ -12,6 +12,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
@@ -38,6 +40,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
 
     /** A field beside those of the backups: the names of services that may not come up before their own update. */
     static final String UNAWAITED = "unawaited";
+
+    /** Another such field: whether to download a snapshot that seems too large, as one of sparse files does. */
+    public static final String SKIPS_SPACE_CHECK = "skips_space_check";
 
     @Override
     public Address target() {
@@ -98,8 +103,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                 new VolumeGate(context, List.of(copy.name()), Math.max(location.generation(), stored.generation()));
         VolumeCopy.Answer present = copy.measure(context);
         gate.requireNoOtherUsers(copy, present);
-        List<Snapshot> snapshots = snapshots(context);
-        Snapshot restored = download(context, copy, snapshots);
+        SnapshotListing listing = snapshots(context);
+        List<Snapshot> snapshots = listing.own();
+        Snapshot restored = download(context, copy, listing);
         // The host that had the data before may still back it up.
         boolean continues = present.generation() > 0 && present.series().equals(restored.series());
         try {
@@ -132,7 +138,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
     }
 
     /** Lets the services run again, on the data that they had unless the snapshot has already taken its place. */
-    private static void reopen(ApplyContext context, VolumeGate gate, VolumeCopy copy, VolumeCopy former)
+    static void reopen(ApplyContext context, VolumeGate gate, VolumeCopy copy, VolumeCopy former)
             throws InterruptedException {
         try {
             copy.run(context, "close");
@@ -144,18 +150,19 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         }
     }
 
-    private List<Snapshot> snapshots(ApplyContext context) throws RemoteException, InterruptedException {
+    private SnapshotListing snapshots(ApplyContext context) throws RemoteException, InterruptedException {
         return VolumeOutputs.of(context.outputs(address))
                 .judge(BackupRepository.on(context, BackupSpec.of(context.resolve(backup)), host)
                         .snapshots(context)
-                        .orElse(List.of()));
+                        .orElse(SnapshotListing.NONE));
     }
 
-    private Snapshot download(ApplyContext context, VolumeCopy copy, List<Snapshot> snapshots)
+    private Snapshot download(ApplyContext context, VolumeCopy copy, SnapshotListing snapshots)
             throws RemoteException, InterruptedException {
         BackupSpec spec = BackupSpec.of(context.resolve(backup));
         NextStep list = NextStep.skep("volume", "snapshots", spec.volume());
-        Snapshot chosen = Snapshot.select(snapshots, snapshot)
+        Snapshot chosen = snapshots
+                .select(snapshot)
                 .orElseThrow(() -> new RemoteException(
                                 host.label() + " finds no "
                                         + (snapshot.equals(Snapshot.LATEST) ? "good snapshot" : "snapshot " + snapshot)
@@ -163,6 +170,12 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                                 false)
                         .advising(list));
         byte[] exports = spec.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8);
+        if (!backup.get(SKIPS_SPACE_CHECK).equals(Values.bool(true))) {
+            requireSpace(
+                    copy.run(context, copy.command("size", List.of(chosen.id())).withInput(exports), _ -> {}),
+                    chosen,
+                    copy);
+        }
         try {
             copy.run(context, copy.command("restore", List.of(chosen.id())).withInput(exports), _ -> {});
         } catch (RemoteException failure) {
@@ -174,5 +187,19 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                             : list);
         }
         return chosen;
+    }
+
+    private static void requireSpace(VolumeCopy.Answer sizes, Snapshot chosen, VolumeCopy copy) throws RemoteException {
+        if (sizes.size() > sizes.number("free")) {
+            throw new RemoteException(
+                            "snapshot " + chosen.id() + " needs " + Wording.bytes(sizes.size()) + " in " + copy.root()
+                                    + ", and "
+                                    + copy.host().label() + " has " + Wording.bytes(sizes.number("free"))
+                                    + " free. Nothing was downloaded",
+                            false)
+                    .advising(NextStep.manual("Free " + Wording.bytes(sizes.size() - sizes.number("free"))
+                            + " or more there. `skep volume list` shows the old copies. If the files are sparse, and so take less,"
+                            + " run `skep volume restore` with -skip-preflight."));
+        }
     }
 }

@@ -47,6 +47,10 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return ROOT + name + "/skep-series";
     }
 
+    private static String removedFile(String oldCopy) {
+        return ROOT + oldCopy + "/skep-removed";
+    }
+
     private static String marker(String name) {
         return ROOT + name + "/skep-copy";
     }
@@ -59,10 +63,14 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         }
         List<String> words = List.of(command.line().substring(start + 2).split(" ", -1));
         String action = words.get(1);
-        if (files.isFull() && Set.of("receive", "restore", "retire").contains(action)) {
+        if (files.isFull() && Set.of("receive", "restore", "retire", "revive").contains(action)) {
             return Optional.of(new CommandResult(1, "", "No space left on device\n"));
         } else if (action.equals("restore")) {
             return Optional.of(new CommandResult(1, "", "a simulated host has no snapshots\n"));
+        }
+        if (Set.of("idle", "revive", "rename_old", "erase_old").contains(action)
+                && files.read(dataFile(words.get(4))).isEmpty()) {
+            return Optional.of(new CommandResult(1, "", "there is no old copy named " + words.get(4) + "\n"));
         }
         return Optional.of(new CommandResult(0, answer(action, words.get(3), words.subList(4, words.size())), ""));
     }
@@ -70,10 +78,31 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     private String answer(String action, String name, List<String> arguments) {
         String incoming = dataFile(name + ".incoming");
         String run = "/run/skep-volumes/" + name;
-        if (Set.of("mark", "keep", "commit", "retire", "erase").contains(action)) {
+        if (Set.of("mark", "keep", "commit", "retire", "erase", "give_up", "revive")
+                .contains(action)) {
             files.read(unkeptFile(name)).ifPresent(_ -> files.write(unkeptFile(name), Optional.empty()));
         }
+        if (Set.of("mark", "commit", "revive").contains(action)) {
+            oldCopies(name + ".old-")
+                    .forEach(old -> files.read(removedFile(old))
+                            .ifPresent(_ -> files.write(removedFile(old), Optional.empty())));
+        }
         switch (action) {
+            case "copies" -> {
+                return describeOldCopies("");
+            }
+            case "give_up" -> {
+                files.write(incoming, Optional.empty());
+                return giveUp(name, arguments.getFirst().equals("removed"));
+            }
+            case "revive" -> {
+                String old = retire(name);
+                renameOldCopy(arguments.getFirst(), name);
+                files.write(marker(name), Optional.of(arguments.get(1)));
+                return old;
+            }
+            case "rename_old" -> renameOldCopy(arguments.getFirst(), name);
+            case "erase_old" -> removeOldCopy(arguments.getFirst());
             case "release" -> files.write(unkeptFile(name), Optional.of(""));
             case "read", "measure" -> {
                 return describe(name, action.equals("measure"));
@@ -113,7 +142,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                 files.write(incoming, Optional.empty());
                 files.read(marker(name)).ifPresent(_ -> remove(name));
             }
-            case "anonymous", "keep", "unlink", "key", "flush", "stop" -> {}
+            case "anonymous", "keep", "unlink", "key", "flush", "stop", "idle", "size" -> {}
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
         }
         return "";
@@ -129,13 +158,54 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                                 .orElse(""))
                 .orElseGet(() -> data.map(text -> "=driver local\n" + (text.isEmpty() ? "" : "=unmarked \n"))
                         .orElse(""));
-        return !measure
-                ? answer
-                : answer + "=size " + data.orElse("").length() + "\n=free " + (files.isFull() ? 0 : FREE_BYTES) + "\n"
-                        + files.pathsStartingWith(ROOT + name + ".old-").stream()
-                                .map(path -> "=old " + path.substring(ROOT.length(), path.indexOf('/', ROOT.length()))
-                                        + " " + files.read(path).orElse("").length() + "\n")
-                                .collect(Collectors.joining());
+        String sizes = "=size " + data.orElse("").length() + "\n=free " + (files.isFull() ? 0 : FREE_BYTES) + "\n";
+        return answer + describeOldCopies(name + ".old-") + (measure ? sizes : "");
+    }
+
+    private List<String> oldCopies(String prefix) {
+        return files.pathsStartingWith(ROOT + prefix).stream()
+                .map(path -> path.substring(ROOT.length(), path.indexOf('/', ROOT.length())))
+                .filter(volume -> volume.matches(".*\\.old-\\d+")
+                        && files.read(dataFile(volume)).isPresent())
+                .distinct()
+                .toList();
+    }
+
+    private String describeOldCopies(String prefix) {
+        return oldCopies(prefix).stream()
+                .map(old -> "=copy " + old + " "
+                        + files.read(dataFile(old)).orElse("").length()
+                        + (files.read(removedFile(old)).isPresent() ? " removed\n" : " other\n"))
+                .collect(Collectors.joining());
+    }
+
+    private String giveUp(String name, boolean blockRemoved) {
+        if (files.read(marker(name)).isEmpty()) {
+            return "";
+        }
+        if (blockRemoved) {
+            files.write(removedFile(nextOldCopy(name)), Optional.of(""));
+        }
+        return retire(name);
+    }
+
+    private void renameOldCopy(String old, String name) {
+        files.write(dataFile(name), files.read(dataFile(old)));
+        removeOldCopy(old);
+    }
+
+    private void removeOldCopy(String old) {
+        files.write(removedFile(old), Optional.empty());
+        files.write(dataFile(old), Optional.empty());
+    }
+
+    private String nextOldCopy(String name) {
+        String prefix = name + ".old-";
+        int last = oldCopies(prefix).stream()
+                .mapToInt(old -> Integer.parseInt(old.substring(old.lastIndexOf('-') + 1)))
+                .max()
+                .orElse(0);
+        return prefix + (last + 1);
     }
 
     private String send(String name, String pass, Optional<Disk> target) {
@@ -161,8 +231,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         if (files.read(marker(name)).isEmpty() && data.orElse("").isEmpty()) {
             return "";
         }
-        String old =
-                name + ".old-" + (files.pathsStartingWith(ROOT + name + ".old-").size() + 1);
+        String old = nextOldCopy(name);
         files.write(dataFile(old), data);
         remove(name);
         return "=old " + old + "\n";

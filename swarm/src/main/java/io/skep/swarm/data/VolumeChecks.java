@@ -76,18 +76,20 @@ public final class VolumeChecks implements PlanCheck {
         if (successor.isPresent()) {
             found.add(error(
                     "Volume has a new address",
-                    "This plan would erase " + volume + ", whose name " + successor.get() + " has too.",
-                    "To keep the data, add the block moved { from = " + volume + "  to = " + successor.get() + " }."));
+                    "This plan would remove " + volume + ", whose name " + successor.get() + " has too.",
+                    "To keep the data, add the block moved { from = " + volume.reference() + "  to = "
+                            + successor.get().reference() + " }."));
             return;
         }
+        EarlierData.describeRenaming(context, volume, before).ifPresent(found::add);
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
                     .contains(before.name())) {
                 found.add(error(
                         "Volume is still in use",
-                        "This plan would erase " + volume + ", but " + context.describe(service)
+                        "This plan would remove " + volume + ", but " + context.describe(service)
                                 + " still mounts it, and would start without its data.",
-                        "Remove the mount too. To keep the data, add the block removed { from = " + volume
+                        "Remove the mount too. To keep the data, add the block removed { from = " + volume.reference()
                                 + "  lifecycle { destroy = false } }."));
             }
         }
@@ -122,7 +124,10 @@ public final class VolumeChecks implements PlanCheck {
         boolean changes = !(context.change(volume) instanceof Change.NoOp);
         if (observed.isEmpty() || observed.get().status() == Status.UNDECLARED) {
             checkOtherHosts(context, volume, after, observed.isPresent(), found);
-            RestoreDiagnostics.ofNewVolume(context, volume, after.name()).ifPresent(found::add);
+            if (EarlierData.returningCopy(context, volume).isEmpty()) {
+                RestoreDiagnostics.ofNewVolume(context, volume, after.name()).ifPresent(found::add);
+            }
+            found.addAll(EarlierData.describe(context, volume, after));
             return;
         }
         LocalVolumeSpec before = observed.get();

@@ -18,8 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -75,15 +73,6 @@ public record VolumeCopy(Address host, String root, String name) {
             return number("size");
         }
 
-        /** Returns the size of each old copy by its name in Docker, if the volume was measured. */
-        public SortedMap<String, Long> oldCopies() {
-            SortedMap<String, Long> sizes = new TreeMap<>();
-            all("old").stream()
-                    .map(line -> line.split(" ", 2))
-                    .forEach(pair -> sizes.put(pair[0], Long.valueOf(pair[1])));
-            return sizes;
-        }
-
         /** Returns the driver of a volume of this name that is not a plain local one. */
         Optional<String> otherDriver() {
             return all("driver").stream()
@@ -125,6 +114,11 @@ public record VolumeCopy(Address host, String root, String name) {
         return Answer.of(query(context, "measure").lines());
     }
 
+    /** Reads and measures the old copies of all volumes on this host. */
+    Answer readOldCopies(ReadContext context) throws RemoteException, InterruptedException {
+        return Answer.of(query(context, "copies").lines());
+    }
+
     private String query(ReadContext context, String action) throws RemoteException, InterruptedException {
         Command command = Command.readOnly(words(action, List.of()));
         CommandResult result = context.connectReadOnly(host).query(command.withTimeout(READ_TIMEOUT));
@@ -142,6 +136,17 @@ public record VolumeCopy(Address host, String root, String name) {
     @RequiresEffect(Effect.InterruptsUsers.class)
     void retire(ApplyContext context) throws RemoteException, InterruptedException {
         run(context, "retire");
+    }
+
+    /** Like {@link #retire}, for the only copy. If {@code blockRemoved} is set, a plan that declares the volume again brings it back. */
+    @RequiresEffect(Effect.RetiresData.class)
+    void giveUp(ApplyContext context, boolean blockRemoved) throws RemoteException, InterruptedException {
+        run(context, "give_up", blockRemoved ? "removed" : "other");
+    }
+
+    @RequiresEffect(Effect.ErasesData.class)
+    void eraseOldCopy(ApplyContext context, String copy) throws RemoteException, InterruptedException {
+        run(context, "erase_old", copy);
     }
 
     @RequiresEffect(Effect.ErasesData.class)
@@ -178,8 +183,7 @@ public record VolumeCopy(Address host, String root, String name) {
         Answer answer = Answer.of(answers.stream());
         for (String old : answer.all("old")) {
             context.progress("note: " + host.label() + " keeps its old copy as the volume " + old
-                    + ", unless the host is destroyed. To remove it, run: skep ssh " + Command.quote(host.toString())
-                    + " -- sudo docker volume rm "
+                    + ", unless the host is destroyed. To bring it back, run: skep volume restore " + name + " -copy="
                     + old);
         }
         return answer;

@@ -3,11 +3,10 @@ package io.skep.swarm.data;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
-import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,10 +44,14 @@ public record VolumeOutputs(
     }
 
     /** A volume that has held data has no use for the snapshots that a copy of its cluster takes. */
-    List<Snapshot> judge(List<Snapshot> snapshots) {
+    SnapshotListing judge(SnapshotListing listing) {
         return generation == 0
-                ? snapshots
-                : snapshots.stream().map(each -> each.forSeries(series)).toList();
+                ? listing
+                : new SnapshotListing(
+                        listing.own().stream()
+                                .map(each -> each.forSeries(series))
+                                .toList(),
+                        listing.others());
     }
 
     public Optional<Address> holderAddress() {

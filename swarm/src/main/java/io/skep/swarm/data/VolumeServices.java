@@ -164,7 +164,7 @@ final class VolumeServices {
                                                 + before.hostAddress().label()
                                                 + ". Once it has the volume's constraint, the service starts without that data,"
                                                 + " on a copy that may be empty.")
-                                .withHint("To keep the data on " + host.label() + " and erase the copy on "
+                                .withHint("To keep the data on " + host.label() + " and give up the copy on "
                                         + before.hostAddress().label() + ", set host = " + host
                                         + " in the volume's block, and apply with -replace="
                                         + Command.quote(volume.toString()) + ".")));

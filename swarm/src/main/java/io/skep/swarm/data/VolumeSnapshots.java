@@ -7,7 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
-import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.swarm.manager.NodeOutputs;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +20,11 @@ public final class VolumeSnapshots {
     private VolumeSnapshots() {}
 
     /**
-     * Lists a volume's snapshots, oldest first. Asks restic on the volume's host, and else on a manager, since that host may be lost.
+     * Lists the snapshots in a volume's repository. Asks restic on the volume's host, and else on a manager, since that host may be lost.
      *
      * @param spec has its secrets
      */
-    public static List<Snapshot> list(ReadContext context, Address volume, BackupSpec spec)
+    public static SnapshotListing list(ReadContext context, Address volume, BackupSpec spec)
             throws RemoteException, InterruptedException {
         List<Address> hosts = Stream.concat(
                         Stream.of(Address.parseReference(Kinds.HOST, spec.host())),
@@ -36,7 +36,7 @@ public final class VolumeSnapshots {
         List<String> failures = new ArrayList<>();
         for (Address host : hosts) {
             try {
-                Optional<List<Snapshot>> snapshots =
+                Optional<SnapshotListing> snapshots =
                         BackupRepository.on(context, spec, host).snapshots(context);
                 if (snapshots.isPresent()) {
                     return VolumeOutputs.of(context.outputs(volume)).judge(snapshots.get());

@@ -11,6 +11,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.volume.LocalVolumeSpec;
@@ -29,16 +30,17 @@ import java.util.TreeMap;
  * What a plan needs to know about the declared volumes that it changes.
  *
  * @param hosts what each host that responded has under a volume's name, by that name
- * @param snapshots the snapshots of each lost or new volume whose repository could be read, oldest first
+ * @param snapshots the snapshots of each lost or new volume whose repository could be read
  * @param failures why the repository of such a volume could not be read
  */
 record VolumeSurvey(
         Map<String, SortedMap<Address, VolumeCopy.Answer>> hosts,
-        Map<Address, List<Snapshot>> snapshots,
+        Map<Address, SnapshotListing> snapshots,
         Map<Address, String> failures,
+        String topology,
         Instant time) {
 
-    private static final VolumeSurvey NONE = new VolumeSurvey(Map.of(), Map.of(), Map.of(), Instant.EPOCH);
+    private static final VolumeSurvey NONE = new VolumeSurvey(Map.of(), Map.of(), Map.of(), "", Instant.EPOCH);
 
     static VolumeSurvey of(PlanContext context) {
         return context.survey(VolumeSurvey.class).orElse(NONE);
@@ -46,7 +48,12 @@ record VolumeSurvey(
 
     static Optional<Record> read(ReadContext context, OrderRule.SurveyScope scope, List<Change> changes)
             throws InterruptedException {
-        VolumeSurvey survey = new VolumeSurvey(new HashMap<>(), new HashMap<>(), new HashMap<>(), context.now());
+        VolumeSurvey survey = new VolumeSurvey(
+                new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>(),
+                context.ownership().topology(),
+                context.now());
         for (Change change : changes) {
             Optional<LocalVolumeSpec> after = switch (change) {
                 case Change.Create create
@@ -107,13 +114,22 @@ record VolumeSurvey(
         return Optional.ofNullable(of(name).get(host));
     }
 
+    /** Returns a volume's snapshots, oldest first. */
+    List<Snapshot> ownSnapshots(Address volume) {
+        return snapshots.getOrDefault(volume, SnapshotListing.NONE).own();
+    }
+
+    List<SnapshotListing.Other> possiblyRenamed(Address volume, String name, List<String> declared) {
+        return snapshots.getOrDefault(volume, SnapshotListing.NONE).possiblyRenamed(topology, name, declared);
+    }
+
     /** Returns whether the plan has seen a snapshot with files, good or not. */
     boolean hasSnapshots(Address volume) {
-        return snapshots.getOrDefault(volume, List.of()).stream().anyMatch(Snapshot::hasFiles);
+        return ownSnapshots(volume).stream().anyMatch(Snapshot::hasFiles);
     }
 
     /** Returns the newest good snapshot. */
     Optional<Snapshot> newestSnapshot(Address volume) {
-        return Snapshot.newestGood(snapshots.getOrDefault(volume, List.of()));
+        return Snapshot.newestGood(ownSnapshots(volume));
     }
 }

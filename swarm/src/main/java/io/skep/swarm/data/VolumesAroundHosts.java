@@ -14,6 +14,7 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -54,17 +55,22 @@ public final class VolumesAroundHosts implements OrderRule {
      */
     private static void orderRemoval(StepGraph graph, PlanContext context, Address volume) {
         List<Node> steps = graph.steps(volume);
-        if (steps.isEmpty() || !(steps.getFirst().step() instanceof RemoveLocalVolume removal)) {
+        Optional<String> removed = steps.stream().findFirst().flatMap(first -> switch (first.step()) {
+            case RemoveLocalVolume removal -> Optional.of(removal.name());
+            case RetireVolume removal -> Optional.of(removal.name());
+            default -> Optional.empty();
+        });
+        if (removed.isEmpty()) {
             return;
         }
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             List<Node> own = graph.steps(service);
             if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
-                    .contains(removal.name())) {
+                    .contains(removed.get())) {
                 graph.preferAll(own, steps.getLast());
             } else if (!own.isEmpty()
                     && LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
-                            .contains(removal.name())) {
+                            .contains(removed.get())) {
                 graph.prefer(steps.getFirst(), own.getLast());
             }
         }

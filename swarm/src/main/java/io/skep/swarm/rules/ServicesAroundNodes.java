@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.data.RemoveLocalVolume;
+import io.skep.swarm.data.RetireVolume;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.CreateNetwork;
 import io.skep.swarm.network.LeaveDeposedNetwork;
@@ -133,6 +134,7 @@ public final class ServicesAroundNodes implements OrderRule {
                 || unwrapped instanceof RestoreIngress
                 || unwrapped instanceof RemoveVolume
                 || unwrapped instanceof RemoveLocalVolume
+                || unwrapped instanceof RetireVolume
                 || unwrapped instanceof RemoveContent
                 || unwrapped instanceof RemoveDeposedContent;
     }

@@ -69,7 +69,10 @@ public record SwarmOverview(
             throws RemoteException, InterruptedException {
         EngineReader manager = new ListingEngineReader(reached.engine());
         SwarmStatus status = SwarmStatusReader.readFromManager(
-                context, new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()), false);
+                context,
+                new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()),
+                false,
+                Map.of());
         return new SwarmOverview(
                 reached.host(),
                 status,

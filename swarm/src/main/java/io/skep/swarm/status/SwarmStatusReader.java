@@ -29,22 +29,33 @@ public final class SwarmStatusReader {
 
     private SwarmStatusReader() {}
 
-    /** Returns the status, or empty if there is no swarm. Fails if the swarm exists but no manager responds. */
-    public static Optional<SwarmStatus> read(ReadContext context) throws RemoteException, InterruptedException {
+    /**
+     * Returns the status, or empty if there is no swarm. Fails if the swarm exists but no manager responds.
+     *
+     * @param backupStops when a backup last stopped the tasks of each volume, by the volume's name
+     */
+    public static Optional<SwarmStatus> read(ReadContext context, Map<String, Instant> backupStops)
+            throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> reached = Managers.require(context);
-        return reached.isPresent() ? Optional.of(readFromManager(context, reached.get(), true)) : Optional.empty();
+        return reached.isPresent()
+                ? Optional.of(readFromManager(context, reached.get(), true, backupStops))
+                : Optional.empty();
     }
 
     /** Reads the status without querying the other hosts, or returns empty if no manager can report it. */
     public static Optional<SwarmStatus> readFromManagerOnly(ReadContext context)
             throws RemoteException, InterruptedException {
         return Managers.find(context) instanceof Managers.SearchResult.Reached reached
-                ? Optional.of(readFromManager(context, reached, false))
+                ? Optional.of(readFromManager(context, reached, false, Map.of()))
                 : Optional.empty();
     }
 
     /** Reads the status. Unless {@code queryHosts} is set, the nodes have no engine error and no certificate. */
-    static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached, boolean queryHosts)
+    static SwarmStatus readFromManager(
+            ReadContext context,
+            Managers.SearchResult.Reached reached,
+            boolean queryHosts,
+            Map<String, Instant> backupStops)
             throws RemoteException, InterruptedException {
         EngineReader manager = reached.engine();
         List<List<ObjectNode>> lists = FanOut.map(
@@ -59,7 +70,7 @@ public final class SwarmStatusReader {
                 reached.membership().clusterId(),
                 manager.host(),
                 nodeStatuses(context, nodes, queryHosts),
-                serviceStatuses(context, services, tasks),
+                serviceStatuses(context, services, tasks, backupStops),
                 SubnetUsage.count(networks, services, tasks),
                 CertificateExpiry.parse(reached.membership().cluster().trustRoot()));
     }
@@ -115,12 +126,12 @@ public final class SwarmStatusReader {
     }
 
     private static List<ServiceStatus> serviceStatuses(
-            ReadContext context, List<SwarmService> services, List<SwarmTask> tasks) {
+            ReadContext context, List<SwarmService> services, List<SwarmTask> tasks, Map<String, Instant> backupStops) {
         Map<String, List<SwarmTask>> history = tasks.stream().collect(Collectors.groupingBy(SwarmTask::serviceId));
         return services.stream()
                 .map(service -> ServiceStatus.of(
                         service,
-                        history.getOrDefault(service.id(), List.of()),
+                        TaskFailures.sinceBackup(history.getOrDefault(service.id(), List.of()), backupStops),
                         ServiceType.isManaged(context, service),
                         context.now()))
                 .sorted(Comparator.comparing(ServiceStatus::name))

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,31 @@ public record TaskFailures(int count, String lastError) {
     private static final Pattern RESTORE_ERROR =
             Pattern.compile("^No such container: |mkdir \\S*/containers/\\p{XDigit}+: read-only file system");
 
+    /** A backup that stops a service puts a link to itself in place of the volume's data, so that no task starts meanwhile. */
+    private static final Pattern BACKUP_ERROR =
+            Pattern.compile("/volumes/[\\w.-]+/_data.*too many (levels of symbolic )?links");
+
+    /** The swarm may learn this much later that a task has stopped. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
+
+    /**
+     * Leaves out the tasks that had ended when a backup last stopped their volume's tasks. To the swarm, those have crashed.
+     *
+     * @param backupStops the times of those stops, by the volume's name
+     */
+    static List<SwarmTask> sinceBackup(List<SwarmTask> history, Map<String, Instant> backupStops) {
+        return history.stream()
+                .filter(task -> !task.isUnwanted() || !hasCrashed(task) || !endedByBackup(task, backupStops))
+                .toList();
+    }
+
+    private static boolean endedByBackup(SwarmTask task, Map<String, Instant> backupStops) {
+        return task.template().mounts().stream()
+                .anyMatch(mount -> endTime(task)
+                        .minus(REPORT_DELAY)
+                        .isBefore(backupStops.getOrDefault(mount.source(), Instant.MIN)));
+    }
+
     /**
      * Finds the unrecovered failures of a service.
      *
@@ -54,13 +80,15 @@ public record TaskFailures(int count, String lastError) {
 
     /**
      * Returns the consecutive failures at the end of a slot's history, unless the slot has since recovered. An update
-     * starts a new history.
+     * starts a new history, and so does a backup that has stopped the service.
      */
     private static List<SwarmTask> unrecoveredFailures(List<SwarmTask> slot, Instant now) {
         TaskTemplate template = slot.getLast().template();
         List<SwarmTask> failed = slot.reversed().stream()
                 .takeWhile(task ->
                         task.template().equals(template) && !task.state().equals("shutdown"))
+                .takeWhile(task -> !(slot.getLast().isRunning()
+                        && BACKUP_ERROR.matcher(task.error()).find()))
                 .filter(TaskFailures::hasCrashed)
                 .filter(task -> !(slot.getLast().isRunning()
                         && RESTORE_ERROR.matcher(task.error()).find()))

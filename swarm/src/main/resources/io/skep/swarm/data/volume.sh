@@ -5,6 +5,7 @@
 # A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
 # The link skep-series names the series of the data's snapshots. It changes when the data is created or restored.
+# An old copy has the link skep-removed if the volume's block was removed, until the host has a volume of that name again.
 set -euf
 IFS='
 '
@@ -20,6 +21,7 @@ die() { printf '%s\n' "$1" >&2; exit 1; }
 generation() { readlink "$1/skep-copy" || :; }
 has_data() { [ -n "$(find "$volume/_data" -mindepth 1 2> /dev/null | head -n 1)" ]; }
 bytes() { if [ -d "$1" ]; then echo $(($(du -sk "$1" 2> /dev/null | cut -f 1) * 1024)); else echo 0; fi; }
+say_free() { say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming"))); }
 flush() { sync -f "$root" 2> /dev/null || sync; }
 tasks() { docker ps --quiet --filter "volume=$name" --filter label=com.docker.swarm.task; }
 keepers() { docker ps --quiet --filter "label=io.skep.keeper=$1" "$2"; } # VOLUME OPTION
@@ -91,6 +93,16 @@ retire() {
     say old "$old"
 }
 
+old_copies() { find "$root" -maxdepth 1 -name "$1.old-[0-9]*-[0-9]*" 2> /dev/null | sort; } # PATTERN
+say_copy() { say copy "${1##*/} $2 $([ -L "$1/skep-removed" ] && echo removed || echo other)"; } # DIRECTORY BYTES
+forget_removals() { for each in $(old_copies "$name"); do rm -f "$each/skep-removed"; done; }
+
+require_idle() { # OLD-COPY
+    [ -d "$root/$1/_data" ] || die "there is no old copy named $1"
+    using=$(docker ps --all --format '{{.Names}}' --filter "volume=$1")
+    [ -z "$using" ] || die "the container $(echo "$using" | head -n 1) mounts $1. Remove that container first"
+}
+
 # Takes the lock, and finishes whatever was interrupted.
 begin() {
     trap : HUP PIPE
@@ -145,7 +157,7 @@ choose_incoming() {
     for staged in "$name.incoming" "$name.incoming.skep"; do
         incoming=$root/$staged
         [ "$staged" != "$name.incoming" ] || [ ! -d "$incoming.skep" ] || is_foreign "$staged.skep" || continue
-        case $action in receive | restore) ;; *) [ -d "$incoming" ] || return 0 ;; esac
+        case $action in receive | restore | revive) ;; *) [ -d "$incoming" ] || return 0 ;; esac
         is_foreign "$staged" || return 0
     done
     die "the volumes $name.incoming and $staged are in the way, and skep did not create them"
@@ -223,17 +235,20 @@ read | measure)
     fi
     if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
     say_each series "$(readlink "$volume/skep-series")"
+    for old in $(old_copies "$name"); do say_copy "$old" 0; done
     [ "$action" = measure ] || exit 0
     say size "$(bytes "$volume")"
-    say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
+    say_free
     say_each user "$(users)"
-    say_each label "$(labels "$name")"
-    for each in $(find "$root" -maxdepth 1 -name "$name.old-*" | sort); do say old "${each##*/} $(bytes "$each")"; done ;;
+    say_each label "$(labels "$name")" ;;
+copies) # of every volume
+    for old in $(old_copies '*'); do say_copy "$old" "$(bytes "$old")"; done ;;
 mark) # GENERATION, and SERIES unless the copy is marked already
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
     [ -n "$(generation "$volume")" ] || ln -sfn "$2" "$volume/skep-series"
     mark "$volume" "$1"
+    forget_removals
     keep "$name" ;;
 anonymous)
     running=$(users)
@@ -302,6 +317,7 @@ commit) # GENERATION SERIES
     mark "$incoming" "$1"
     settle
     [ "$(generation "$volume")" = "$1" ] || die 'the new copy was removed, as by a prune'
+    forget_removals
     keep "$name"
     : > "$run/committed" ;;
 written)
@@ -309,9 +325,41 @@ written)
     if [ ! -e "$run/committed" ] || [ -n "$(newer "$run/committed" | head -n 1)" ]; then say written; fi ;;
 close) begin; discard; close ;;
 retire) begin; release "$name"; retire ;;
+give_up) # "removed" if the volume's block is gone. A volume without files leaves no old copy.
+    begin; discard; close
+    [ -n "$(generation "$volume")" ] || exit 0
+    has_data || { mark "$volume" 0; settle; exit; }
+    release "$name"
+    retire
+    [ "$1" != removed ] || ln -sfn "$1" "$root/$old/skep-removed" ;;
+idle) require_idle "$1" ;; # OLD-COPY
+revive) # OLD-COPY GENERATION SERIES. The marker comes first, because the second volume is discarded unless it has one.
+    begin; discard; require_idle "$1"
+    docker volume create $(labels "$1") --label "io.skep.incoming=$name" "$staged" > /dev/null
+    rm -f "$root/$1/skep-removed" "$root/$1/skep-series"
+    [ -z "$3" ] || ln -s "$3" "$root/$1/skep-series"
+    mark "$root/$1" "$2"
+    rename "$1" "$staged"
+    settle
+    forget_removals
+    keep "$name" ;;
+rename_old) # OLD-COPY, which becomes a volume that skep has not taken over yet
+    begin; require_idle "$1"
+    [ -z "$(generation "$volume")$(users)" ] && ! has_data || die 'this host already has a volume of that name'
+    rm -f "$root/$1/skep-copy"
+    rename "$1" "$name"
+    rm -f "$volume/skep-removed" "$volume/skep-series" ;;
+erase_old) require_idle "$1"; docker volume rm "$1" > /dev/null ;; # OLD-COPY
 erase)
     begin; discard; close
     [ -z "$(generation "$volume")" ] || { mark "$volume" 0; settle; } ;;
+size) # SNAPSHOT, and the repository's settings as for restore
+    command -v restic > /dev/null || die 'restic is not installed'
+    eval "$(cat)"
+    choose_incoming
+    stats=$(restic stats --no-lock --json --mode restore-size "$1")
+    say size "$(printf '%s\n' "$stats" | sed -n 's/.*"total_size":\([0-9]*\).*/\1/p')"
+    say_free ;;
 restore) # SNAPSHOT. The repository's settings arrive on standard input, so that no process list shows them.
     command -v restic > /dev/null || die 'restic is not installed'
     eval "$(cat)"

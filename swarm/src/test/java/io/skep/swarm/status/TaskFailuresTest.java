@@ -6,6 +6,8 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,6 +60,27 @@ class TaskFailuresTest {
 
         assertThat(failuresAt(3, gone, held, task(2, 2, "running"))).isEqualTo(TaskFailures.NONE);
         assertThat(failuresAt(3, gone, held, task(2, 2, "ready")).count()).isEqualTo(2);
+    }
+
+    @Test
+    void tasks_that_a_backup_stopped_or_held_back_do_not_count() {
+        ObjectNode stopped = task(0, 1, "failed").put("DesiredState", "shutdown");
+        stopped.withArray("/Spec/ContainerSpec/Mounts").addObject().put("Source", "db");
+        ObjectNode held = task(1, 2, "failed");
+        held.withObjectProperty("Status")
+                .put(
+                        "Err",
+                        "error evaluating symlinks from mount source \"/var/lib/docker/volumes/db/_data\": EvalSymlinks: too many links");
+        List<SwarmTask> history = List.of(new SwarmTask(stopped));
+
+        assertThat(TaskFailures.sinceBackup(history, Map.of("db", minute(1)))).isEmpty();
+        assertThat(TaskFailures.sinceBackup(history, Map.of("db", minute(0), "other", minute(5))))
+                .isEqualTo(history);
+        assertThat(failuresAt(4, task(0, 1, "failed"), held, task(3, 3, "running")))
+                .isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(4, task(0, 1, "failed"), held, task(3, 3, "ready"))
+                        .count())
+                .isEqualTo(2);
     }
 
     private static TaskFailures failuresAt(int minute, ObjectNode... tasks) {

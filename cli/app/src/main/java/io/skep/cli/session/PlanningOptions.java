@@ -75,6 +75,12 @@ public final class PlanningOptions {
             description = "If a resource to be destroyed is unreachable, only remove it from the state.")
     private boolean forgetUnreachable;
 
+    @Option(
+            names = "--erase-volumes",
+            description =
+                    "Erase the declared volumes that are destroyed or replaced, without an old copy or a last backup.")
+    private boolean eraseVolumes;
+
     @Option(names = "--prices", paramLabel = "FILE", description = PRICES_DESCRIPTION)
     private @Nullable Path prices;
 
@@ -85,7 +91,12 @@ public final class PlanningOptions {
 
     /** Returns whether any option is set that shapes the plan, and therefore conflicts with a saved plan. */
     public boolean hasPlanShapingOptions() {
-        return !targets.isEmpty() || !excludes.isEmpty() || !replaces.isEmpty() || refreshOnly || forgetUnreachable;
+        return !targets.isEmpty()
+                || !excludes.isEmpty()
+                || !replaces.isEmpty()
+                || refreshOnly
+                || forgetUnreachable
+                || eraseVolumes;
     }
 
     /** Returns whether {@code -expect-no-changes} is set. */
@@ -111,7 +122,7 @@ public final class PlanningOptions {
             throw new UserError("-refresh-only and -destroy are mutually exclusive. Specify only one of them.");
         }
         Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.NORMAL;
-        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh);
+        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, eraseVolumes);
     }
 
     /**
@@ -147,6 +158,9 @@ public final class PlanningOptions {
         }
         if (forgetUnreachable) {
             args.add("-forget-unreachable");
+        }
+        if (eraseVolumes) {
+            args.add("-erase-volumes");
         }
         args.addAll(variables.toArguments(nonSensitive));
         return args;

@@ -2,19 +2,22 @@ package io.skep.cli.view;
 
 import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
+import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
+import io.skep.cli.volume.OldCopies;
 import io.skep.cli.volume.VolumeUsage;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.Wording;
+import io.skep.swarm.data.OldCopy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,7 @@ public record VolumesView(Instant now) {
         return table.isEmpty() ? "" : "\n" + table.render();
     }
 
-    public String list(List<VolumeUsage> volumes) {
+    public String list(List<VolumeUsage> volumes, OldCopies old) {
         Map<VolumeHealth, String> sizes = new HashMap<>();
         volumes.forEach(usage ->
                 sizes.put(usage.volume(), usage.bytes().map(Wording::bytes).orElse("unknown")));
@@ -36,24 +39,29 @@ public record VolumesView(Instant now) {
                 volumes.stream().map(VolumeUsage::volume).toList(),
                 List.of("SIZE"),
                 volume -> List.of(sizes.getOrDefault(volume, "")));
-        Table old = new Table("OLD COPY", "HOST", "SIZE");
-        for (VolumeUsage usage : volumes) {
-            usage.oldCopies()
-                    .forEach(copy -> old.addRow(copy.name(), copy.host().label(), Wording.bytes(copy.bytes())));
-        }
-        List<String> unread = volumes.stream()
-                .flatMap(usage -> usage.unread().stream())
-                .map(Address::label)
-                .distinct()
-                .toList();
+        String declared = table.isEmpty()
+                ? "The state has no declared volumes. A volume block with a host declares one.\n"
+                : table.render();
+        List<String> unread = old.unread().stream().map(Address::label).toList();
+        return (declared
+                        + oldCopies(old.copies())
+                        + (unread.isEmpty()
+                                ? ""
+                                : "\nThe copies on " + Wording.list(unread, 5) + " could not be read."))
+                .stripTrailing();
+    }
+
+    private String oldCopies(List<OldCopy> copies) {
+        Table table = new Table("OLD COPY", "HOST", "SIZE", "IN USE UNTIL");
+        copies.forEach(copy -> table.addRow(
+                copy.name(),
+                copy.host().label(),
+                Wording.bytes(copy.bytes()),
+                copy.time().map(time -> age(time) + " ago").orElse("unknown")));
         return table.isEmpty()
-                ? "The state has no declared volumes. A volume block with a host declares one."
-                : (table.render()
-                                + (old.isEmpty() ? "" : "\n" + old.render())
-                                + (unread.isEmpty()
-                                        ? ""
-                                        : "\nThe copies on " + Wording.list(unread, 5) + " could not be read."))
-                        .stripTrailing();
+                ? ""
+                : "\n" + table.render() + "\n`skep volume restore VOLUME -copy=NAME` brings a copy back."
+                        + " `skep volume erase NAME` frees its space.\n";
     }
 
     /** Has a column for drills only if a volume has one. */
@@ -97,62 +105,94 @@ public record VolumesView(Instant now) {
         return Wording.age(time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
     }
 
-    public String snapshots(List<Snapshot> snapshots) {
+    /** Lists a volume's snapshots, and then those that may be its own from before a renaming, or says how to see them. */
+    public String snapshots(List<Snapshot> own, List<SnapshotListing.Other> others, boolean all) {
+        if (others.isEmpty()) {
+            return snapshots(own);
+        } else if (!all && !own.isEmpty()) {
+            return snapshots(own) + "\n\nThe repository also has " + Wording.count(others.size(), "snapshot")
+                    + " under other names. -all lists them.";
+        }
+        Table table = new Table("SNAPSHOT", "TIME", "AGE", "TOPOLOGY", "VOLUME");
+        others.forEach(other -> table.addRow(
+                other.snapshot().id(),
+                other.snapshot().time().toString(),
+                other.snapshot().age(now),
+                ControlCharacters.escapeName(other.topology()),
+                ControlCharacters.escapeName(other.volume())));
+        return snapshots(own) + "\n\nThese were taken under other names. A restore takes one only by its ID.\n\n"
+                + table.render().stripTrailing();
+    }
+
+    private String snapshots(List<Snapshot> snapshots) {
         long latest = snapshots.stream()
                 .filter(Snapshot::isGood)
                 .mapToLong(Snapshot::rank)
                 .max()
                 .orElse(0);
-        Table table = new Table("SNAPSHOT", "TIME", "AGE", "STATUS");
+        Table table = new Table("SNAPSHOT", "TIME", "AGE", "RUN", "STATUS");
         snapshots.forEach(snapshot -> table.addRow(
                 snapshot.id(),
                 snapshot.time().toString(),
                 snapshot.age(now),
+                snapshot.manual() ? "manual" : "scheduled",
                 snapshot.quality().word()
                         + (snapshot.atRest() ? " (at rest)" : "")
                         + (snapshot.rank() < latest ? " (earlier volume)" : "")));
         return table.isEmpty() ? "The volume has no snapshots." : table.render().stripTrailing();
     }
 
-    public static String snapshotsJson(List<Snapshot> snapshots) {
-        return document(
-                "snapshots",
-                snapshots.stream()
-                        .map(snapshot -> JsonWriter.object()
-                                .with("id", snapshot.id())
-                                .with("time", snapshot.time().toString())
-                                .with("status", snapshot.quality().word())
-                                .with("series", snapshot.rank())
-                                .with("at_rest", snapshot.atRest())));
-    }
-
-    public static String listJson(List<VolumeUsage> volumes) {
-        return document(
-                "volumes",
-                volumes.stream()
-                        .map(usage -> json(usage.volume())
-                                .with("bytes", usage.bytes().orElse(null))
-                                .with(
-                                        "old_copies",
-                                        usage.oldCopies().stream()
-                                                .map(copy -> Map.of(
-                                                        "name", copy.name(),
-                                                        "host", copy.host().toString(),
-                                                        "bytes", copy.bytes()))
-                                                .map(TreeMap::new)
-                                                .toList())
-                                .with(
-                                        "unread_hosts",
-                                        usage.unread().stream()
-                                                .map(Address::toString)
-                                                .toList())));
-    }
-
-    private static String document(String key, Stream<JsonWriter.Fields> items) {
-        return JsonWriter.toJson(JsonWriter.object()
-                .with("format_version", "1.0")
-                .with(key, items.map(JsonWriter.Fields::map).toList())
+    public static String snapshotsJson(List<Snapshot> own, List<SnapshotListing.Other> others) {
+        return JsonWriter.toJson(document()
+                .withEach("snapshots", own, VolumesView::json)
+                .withEach(
+                        "other_names",
+                        others,
+                        other -> json(other.snapshot())
+                                .with("topology", other.topology())
+                                .with("volume", other.volume()))
                 .map());
+    }
+
+    private static JsonWriter.Fields json(Snapshot snapshot) {
+        return JsonWriter.object()
+                .with("id", snapshot.id())
+                .with("time", snapshot.time().toString())
+                .with("status", snapshot.quality().word())
+                .with("series", snapshot.rank())
+                .with("at_rest", snapshot.atRest())
+                .with("manual", snapshot.manual());
+    }
+
+    public static String listJson(List<VolumeUsage> volumes, OldCopies old) {
+        return JsonWriter.toJson(document()
+                .withEach("volumes", volumes, usage -> json(usage, old))
+                .withEach("old_copies", old.copies(), VolumesView::json)
+                .with("unread_hosts", old.unread())
+                .map());
+    }
+
+    private static JsonWriter.Fields json(VolumeUsage usage, OldCopies old) {
+        List<OldCopy> own = old.copies().stream()
+                .filter(copy -> copy.volume().equals(usage.volume().name()))
+                .toList();
+        return json(usage.volume())
+                .with("bytes", usage.bytes())
+                .withEach("old_copies", own, VolumesView::json)
+                .with("unread_hosts", old.unread());
+    }
+
+    private static JsonWriter.Fields json(OldCopy copy) {
+        return JsonWriter.object()
+                .with("bytes", copy.bytes())
+                .with("host", copy.host().toString())
+                .with("name", copy.name())
+                .with("volume", copy.volume())
+                .with("time", format(copy.time()));
+    }
+
+    private static JsonWriter.Fields document() {
+        return JsonWriter.object().with("format_version", "1.0");
     }
 
     static JsonWriter.Fields json(VolumeHealth volume) {

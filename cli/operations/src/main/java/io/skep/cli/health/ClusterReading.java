@@ -9,10 +9,14 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.status.SwarmStatus;
 import io.skep.swarm.status.SwarmStatusReader;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,11 +46,12 @@ public record ClusterReading(
                 .filter(address -> address.is(Kinds.HOST))
                 .toList();
         try (var probing = FanOut.start(() -> FanOut.map(hosts, host -> HostProbe.read(state, context, host)))) {
+            List<VolumeHealth> volumes = VolumeHealth.readAll(state, context);
             Optional<SwarmStatus> swarm = Optional.empty();
             Optional<String> swarmError = Optional.empty();
             List<NextStep> outageSteps = List.of();
             try {
-                swarm = SwarmStatusReader.read(context);
+                swarm = SwarmStatusReader.read(context, backupStops(state, volumes));
             } catch (RemoteException e) {
                 swarmError = Optional.of(String.valueOf(e.getMessage()));
                 outageSteps = e.nextSteps();
@@ -60,9 +65,22 @@ public record ClusterReading(
                     swarm,
                     swarmError,
                     outageSteps,
-                    VolumeHealth.readAll(state, context),
+                    volumes,
                     UnprotectedData.read(state, context));
         }
+    }
+
+    /** A backup that stops its service begins as soon as the tasks have ended. */
+    private static Map<String, Instant> backupStops(State state, List<VolumeHealth> volumes) {
+        Map<String, Instant> stops = new HashMap<>();
+        for (VolumeHealth volume : volumes) {
+            state.resource(volume.address().as(Kinds.BACKUP))
+                    .filter(backup -> BackupSpec.of(backup.spec()).stop())
+                    .flatMap(_ -> volume.backups())
+                    .flatMap(TimerHealth::lastGood)
+                    .ifPresent(time -> stops.put(volume.name(), time));
+        }
+        return stops;
     }
 
     /** Returns what was observed of a resource. A host that does not respond is unreachable, whatever its driver says. */

@@ -4,6 +4,7 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.backup.DoomedSnapshots;
 import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
@@ -23,7 +24,8 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
         volumes = List.copyOf(volumes);
     }
 
-    static List<PermanentLoss> of(PlanEffects effects, SwarmImpact swarm, List<HostImpact> hosts) {
+    static List<PermanentLoss> of(
+            PlanEffects effects, SwarmImpact swarm, List<HostImpact> hosts, List<DoomedSnapshots> snapshots) {
         List<PermanentLoss> losses = new ArrayList<>();
         for (Address host : effects.subjects(Effect.DeletesMachine.class)) {
             losses.add(new PermanentLoss(host, LossKind.HOST, List.of()));
@@ -32,6 +34,13 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
             effects.on(subject, Effect.ErasesData.class)
                     .forEach(loss -> losses.add(new PermanentLoss(subject, loss.kind(), List.of())));
         }
+        // A policy that guards against the loss of a volume must hold although the host keeps an old copy.
+        for (Address volume : effects.subjects(Effect.RetiresData.class)) {
+            losses.add(new PermanentLoss(volume, LossKind.VOLUME, List.of()));
+        }
+        snapshots.stream()
+                .filter(DoomedSnapshots::isLoss)
+                .forEach(doomed -> losses.add(new PermanentLoss(doomed.backup(), LossKind.SNAPSHOTS, List.of())));
         for (ServiceImpact service : swarm.services()) {
             // The forecast of an earlier release also lists the servers that skep only lets go of.
             if (service.destroyedHosts().stream().anyMatch(host -> effects.has(host, Effect.DeletesMachine.class))) {

@@ -10,6 +10,7 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
 import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.provision.firewall.ClosedPorts;
+import io.skep.swarm.backup.DoomedSnapshots;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
@@ -41,7 +42,9 @@ public record PlanImpact(
         List<VolumeImpact> volumes,
         List<Address> providerUpdates,
         List<Address> hiddenImages,
-        List<ClosedPorts> closedPorts) {
+        List<ClosedPorts> closedPorts,
+        List<WayBack> waysBack,
+        List<DoomedSnapshots> doomedSnapshots) {
 
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
@@ -62,6 +65,8 @@ public record PlanImpact(
                 .filter(host -> swarm.onlyNode() || !isDrainedMeanwhile(host, index))
                 .toList();
         List<HostImpact> hosts = HostImpact.fromStored(plan.metadata().forecasts(), effects);
+        List<DoomedSnapshots> doomed =
+                DoomedSnapshots.fromStored(plan.metadata().forecasts(), effects);
         return new PlanImpact(
                 DrainOrder.of(index, swarm.onlyNode()),
                 undrained,
@@ -69,11 +74,13 @@ public record PlanImpact(
                 hosts,
                 swarm,
                 QuorumMargin.of(index),
-                PermanentLoss.of(effects, swarm, hosts),
+                PermanentLoss.of(effects, swarm, hosts, doomed),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),
                 List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)),
                 List.copyOf(effects.subjects(Effect.HidesData.class)),
-                ClosedPorts.fromStored(plan.metadata().forecasts(), effects));
+                ClosedPorts.fromStored(plan.metadata().forecasts(), effects),
+                WayBack.of(index),
+                doomed);
     }
 
     /** Returns whether a host's node is drained, and comes back on the same machine. A server that leaves has restarts of its own. */
@@ -122,6 +129,7 @@ public record PlanImpact(
                 && providerUpdates.isEmpty()
                 && hiddenImages.isEmpty()
                 && closedPorts.isEmpty()
+                && doomedSnapshots.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }
 }

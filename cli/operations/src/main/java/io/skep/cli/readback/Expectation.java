@@ -11,6 +11,8 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.swarm.data.EraseOldCopy;
+import io.skep.swarm.data.RestoreOldCopy;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.HostImpact;
@@ -98,8 +100,18 @@ final class Expectation {
     boolean mayTakeVolume(String name) {
         return Stream.ofNullable(volumes.get(name))
                 .anyMatch(volume -> effects().has(volume, Effect.ErasesData.class)
+                        || effects().has(volume, Effect.RetiresData.class)
                         || impact.volumes().stream()
                                 .anyMatch(moved -> moved.address().equals(volume.toString())));
+    }
+
+    /** Returns whether a step is there to bring back or to erase the old copy of this name. */
+    boolean worksOnOldCopy(String name) {
+        return index.plan().steps().stream().anyMatch(planned -> switch (planned.step()) {
+            case RestoreOldCopy restore -> restore.copy().equals(name);
+            case EraseOldCopy erase -> erase.copy().equals(name);
+            default -> false;
+        });
     }
 
     /** Returns whether the plan leaves a host's node drained on purpose. */

@@ -57,7 +57,7 @@ final class HostComparison {
         if (!engineIsDown()) {
             before.contents().allVolumes().stream()
                     .filter(name -> !after.contents().allVolumes().contains(name))
-                    .filter(name -> !TRANSIENT_VOLUME.matcher(name).matches())
+                    .filter(name -> !TRANSIENT_VOLUME.matcher(name).matches() && !expected.worksOnOldCopy(name))
                     .forEach(name -> findings.add(removedVolume(name)));
         }
         return findings;
@@ -129,7 +129,13 @@ final class HostComparison {
         Verdict verdict = judge(
                 impact.volumes().contains(name) || expected.mayTakeVolume(name),
                 engineWentDown() || expected.hasWorkedOnVolume(name));
-        return finding(verdict, Thing.VOLUME, name, Happening.REMOVED, "volume", "is gone");
+        String predicate = after.contents().allVolumes().stream()
+                .filter(copy -> copy.startsWith(name + ".old-")
+                        && !before.contents().allVolumes().contains(copy))
+                .findFirst()
+                .map(copy -> "is now the old copy " + copy)
+                .orElse("is gone");
+        return finding(verdict, Thing.VOLUME, name, Happening.REMOVED, "volume", predicate);
     }
 
     /** An impact that could not list a host's contents has said that any of them may be affected. */

@@ -46,7 +46,9 @@ final class Teardown {
         OperationContext context = sandbox.operationContext(loadedTopology.resolver());
         try {
             PlanResult planResult = new PlanOperation(context)
-                    .run(loadedTopology.topology().get().map(Teardown::withoutPreventDestroy), PlanOptions.DESTROY);
+                    .run(
+                            loadedTopology.topology().get().map(Teardown::withoutPreventDestroy),
+                            PlanOptions.DESTROY.erasingVolumes());
             if (planResult.plan().isPresent()) {
                 ApplyResult applyResult = new ApplyOperation(context, new StopSignal())
                         .run(planResult.plan().get());

@@ -1,6 +1,5 @@
 package io.skep.cli.volume;
 
-import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
@@ -17,25 +16,20 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
-import io.skep.plans.text.Wording;
+import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.resource.OnHostType;
-import io.skep.provision.timer.BackupRecord;
-import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.RunBackup;
 import io.skep.provision.timer.RunDrill;
-import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.RestoreVolume;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeCopy;
 import io.skep.swarm.data.VolumeSnapshots;
 import io.skep.swarm.manager.HostLookup;
-import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
-import io.skep.swarm.volume.LocalVolumeSpec.Status;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,30 +47,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     /** Finds a declared volume of the state, or else of the topology, by its address, its name or its label. */
     public static VolumeBackups of(ReadContext context, State state, Topology topology, String name)
             throws InterruptedException {
-        // The snapshots of a rebuilt cluster are needed before its volumes exist.
-        List<VolumeHealth> volumes = Stream.concat(
-                        VolumeHealth.readAll(state, context).stream(),
-                        topology.resources().values().stream()
-                                .filter(resource -> resource.address().is(Kinds.VOLUME))
-                                .flatMap(resource -> LocalVolumeSpec.ifLocal(resource.spec())
-                                        .map(local -> new VolumeHealth(
-                                                resource.address(),
-                                                local.name(),
-                                                local.hostAddress(),
-                                                Status.UNDECLARED,
-                                                Optional.empty(),
-                                                Optional.empty()))
-                                        .stream()))
-                .toList();
-        VolumeHealth volume = Stream.concat(
-                        volumes.stream()
-                                .filter(each -> each.address().toString().equals(name)),
-                        Stream.concat(
-                                volumes.stream().filter(each -> each.name().equals(name)),
-                                volumes.stream()
-                                        .filter(each ->
-                                                each.address().dashedName().equals(name))))
-                .findFirst()
+        VolumeHealth volume = VolumeLookup.find(context, state, topology, name)
                 .orElseThrow(() -> new UserError(
                         "There is no declared volume named " + name + ".", NextStep.skep("volume", "list")));
         Address backup = volume.address().as(Kinds.BACKUP);
@@ -94,17 +65,19 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         return Optional.ofNullable(topology.resources().get(address)).map(Resource::spec);
     }
 
+    /** Returns these backups for a restore that does not compare the snapshot's size with the free space. */
+    public VolumeBackups withoutSpaceCheck() {
+        return new VolumeBackups(
+                context, state, topology, volume, spec.with(RestoreVolume.SKIPS_SPACE_CHECK, Values.bool(true)));
+    }
+
     /** Returns the step that backs up now. The stamp tells this backup from earlier ones. */
     public Step backUp(String stamp) {
-        if (volume.backups()
-                .flatMap(TimerHealth::record)
-                .filter(BackupRecord::outdated)
-                .isPresent()) {
-            context.progress("warning: the backup script of volume " + volume.name() + " is outdated: "
-                    + OutdatedBackupScripts.FLAW + ". `skep plan` says how to replace it");
-        }
         return new RunBackup(
-                volume.address().as(Kinds.BACKUP), timerHost(), volume.name(), stamp + "-" + state.serial());
+                volume.address().as(Kinds.BACKUP),
+                timerHost(),
+                BackupSpec.withoutCredentials(spec),
+                stamp + "-" + state.serial());
     }
 
     /** Returns the step that runs the drill now. */
@@ -133,8 +106,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         };
     }
 
-    /** Returns the snapshots, oldest first. */
-    public List<Snapshot> snapshots(DeferredValues values) throws InterruptedException {
+    public SnapshotListing snapshots(DeferredValues values) throws InterruptedException {
         try {
             return VolumeSnapshots.list(context, volume.address(), BackupSpec.of(values.reveal(spec)));
         } catch (RemoteException e) {
@@ -146,89 +118,71 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         }
     }
 
-    private Snapshot find(List<Snapshot> snapshots, String id) {
+    /** Returns the snapshots that may be this volume's from before a renaming. */
+    public List<SnapshotListing.Other> possiblyRenamed(SnapshotListing listing) {
+        return listing.possiblyRenamed(context.ownership().topology(), volume.name(), declaredNames());
+    }
+
+    private List<String> declaredNames() {
+        Stream<Entries> stored = state.resources().values().stream()
+                .filter(resource -> resource.address().is(Kinds.VOLUME))
+                .map(ResourceState::spec);
+        Stream<Entries> configured = topology.resources().values().stream()
+                .filter(resource -> resource.address().is(Kinds.VOLUME))
+                .map(Resource::spec);
+        return Stream.concat(stored, configured)
+                .map(declared -> LocalVolumeSpec.of(declared).name())
+                .toList();
+    }
+
+    private Snapshot find(SnapshotListing listing, String id) {
+        List<Snapshot> snapshots = listing.own();
         boolean newest = id.equals(Snapshot.LATEST);
-        return Snapshot.select(snapshots, id)
+        return listing.select(id)
                 .orElseThrow(() -> new UserError(
                         "Volume " + volume.name() + " has no "
                                 + (newest
                                         ? "good snapshot." + Snapshot.describePassedOver(snapshots)
                                         : "snapshot " + id + "."),
                         NextStep.skep(
-                                "volume", newest && snapshots.isEmpty() ? "backup" : "snapshots", volume.name())));
+                                "volume",
+                                newest
+                                                && snapshots.isEmpty()
+                                                && possiblyRenamed(listing).isEmpty()
+                                        ? "backup"
+                                        : "snapshots",
+                                volume.name())));
     }
 
-    private String describe(Snapshot snapshot, List<Snapshot> snapshots, String id) {
+    private String describe(Snapshot snapshot, SnapshotListing listing, String id) {
         return snapshot.describe(context.now()) + "."
-                + (id.equals(Snapshot.LATEST) ? Snapshot.describePassedOver(snapshots) : "");
+                + listing.other(snapshot.id())
+                        .map(other -> " It was taken of " + other.source() + ".")
+                        .orElse("")
+                + (id.equals(Snapshot.LATEST) ? Snapshot.describePassedOver(listing.own()) : "");
     }
 
-    /** Plans to replace the volume's data. A lost volume returns on the host that the topology names. */
+    /** Plans to replace the volume's data. */
     public Restore restore(DeferredValues values, String id) throws InterruptedException {
-        boolean lost = volume.status() == Status.LOST;
-        Address host = configured(topology, volume.address())
-                .flatMap(LocalVolumeSpec::ifLocal)
-                .filter(_ -> lost)
-                .map(LocalVolumeSpec::hostAddress)
-                .orElse(volume.host());
         if (state.resource(volume.address()).isEmpty()) {
             throw new UserError(
                     "Volume " + volume.name() + " does not exist yet.",
                     NextStep.manual(
                             "To read a snapshot first, restore it with -to. The plan offers to restore the newest good one."),
                     NextStep.skep("apply"));
-        } else if (volume.status() == Status.UNREACHABLE) {
-            throw new UserError(
-                    "The present data of volume " + volume.name() + " on " + host.label() + " cannot be reached.",
-                    NextStep.skep("status"));
-        } else if (!(context.observed(host.node()) instanceof Observed.Present)
-                || !(context.observed(host.engine()) instanceof Observed.Present)) {
-            throw new UserError(
-                    "Volume " + volume.name() + " cannot be restored, because " + host.label()
-                            + " is not in the swarm.",
-                    NextStep.skep("apply", "-exclude=" + volume.address()));
         }
-        List<Snapshot> snapshots = snapshots(values);
+        InPlaceRestore restore = InPlaceRestore.of(context, state, topology, volume);
+        SnapshotListing snapshots = snapshots(values);
         Snapshot snapshot = find(snapshots, id);
-        List<String> services = state.resources().keySet().stream()
-                .filter(address -> address.is(Kinds.SERVICE)
-                        && context.observed(address) instanceof Observed.Present service
-                        && LocalVolumeSpec.mountedBy(ServiceSpec.of(service.values()))
-                                .contains(volume.name()))
-                .map(Address::toString)
-                .toList();
         return new Restore(
-                new RestoreVolume(volume.address(), host, spec, snapshot.id(), RestoreVolume.IN_PLACE),
+                new RestoreVolume(volume.address(), restore.host(), spec, snapshot.id(), RestoreVolume.IN_PLACE),
                 snapshot,
-                "Volume " + volume.name() + " on " + host.label() + " will be restored from "
+                "Volume " + volume.name() + " on " + restore.host().label() + " will be restored from "
                         + describe(snapshot, snapshots, id)
                         + BackupSpec.of(spec).describeDump(Optional.of(snapshot)) + "\n"
-                        + (services.isEmpty()
-                                ? "No service mounts it.\n"
-                                : Wording.list(services, services.size())
-                                        + " will pause once the download is complete.\n")
-                        + (lost
-                                ? "The volume is lost, so there is no present data to keep."
-                                : "The present data is kept as an old copy, so the host needs space for both.")
-                        + describeLosses());
-    }
-
-    /** The pause replaces the tasks, and Swarm removes their anonymous volumes with them. */
-    private String describeLosses() throws InterruptedException {
-        Optional<LocalVolumeSpec> inUse = AnonymousVolumes.inUse(context.observed(volume.address()));
-        try {
-            return inUse.isEmpty()
-                    ? ""
-                    : AnonymousVolumes.Users.read(context, inUse.get().hostAddress(), volume.name()).written().stream()
-                            .map(written ->
-                                    "\nLost for good: what " + written.service() + " has written to its image's VOLUME "
-                                            + written.path() + ", which is outside this volume. " + written.advice())
-                            .collect(Collectors.joining());
-        } catch (RemoteException e) {
-            throw new UserError(
-                    "The tasks that use volume " + volume.name() + " cannot be read: " + e.getMessage(),
-                    NextStep.skep("status"));
-        }
+                        + restore.describe(
+                                " will pause once the download is complete.",
+                                "The present data is kept as an old copy, so the host needs space for both."));
     }
 
     /** Plans to restore into a new volume, which skep does not manage. */
@@ -236,14 +190,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
             throws InterruptedException {
         if (!VolumeBlock.isValidName(name)) {
             throw new UserError("Invalid value -to=" + name + ". " + VolumeBlock.NAME_RULE);
-        } else if (Stream.concat(
-                        state.resources().values().stream()
-                                .filter(stored -> stored.address().is(Kinds.VOLUME))
-                                .map(ResourceState::spec),
-                        topology.resources().values().stream()
-                                .filter(resource -> resource.address().is(Kinds.VOLUME))
-                                .map(Resource::spec))
-                .anyMatch(declared -> LocalVolumeSpec.of(declared).name().equals(name))) {
+        } else if (declaredNames().contains(name)) {
             throw new UserError(
                     name + " is a declared volume.",
                     NextStep.manual("Choose a new name, or leave out -to to restore in place."));
@@ -260,7 +207,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         } catch (RemoteException e) {
             throw new UserError("Nothing was restored: " + e.getMessage(), NextStep.skep("status"));
         }
-        List<Snapshot> snapshots = snapshots(values);
+        SnapshotListing snapshots = snapshots(values);
         Snapshot snapshot = find(snapshots, id);
         return new Restore(
                 new RestoreVolume(volume.address(), host, spec, snapshot.id(), name),

@@ -2,50 +2,28 @@ package io.skep.cli.volume;
 
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.data.VolumeCopy;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The disk space that a declared volume takes on all nodes.
+ * The disk space that a declared volume takes on its host.
  *
- * @param bytes empty if no host that responds has the data
- * @param unread the hosts that could not be asked, which may have further old copies
+ * @param bytes empty if that host does not respond, or does not have the data
  */
-public record VolumeUsage(VolumeHealth volume, Optional<Long> bytes, List<OldCopy> oldCopies, List<Address> unread) {
-
-    /** A Docker volume with what a move or a restore has left behind. */
-    public record OldCopy(String name, Address host, long bytes) {}
+public record VolumeUsage(VolumeHealth volume, Optional<Long> bytes) {
 
     public static VolumeUsage measure(ReadContext context, VolumeHealth volume) throws InterruptedException {
-        List<Address> hosts = context.outputs(Kinds.ENGINE).keySet().stream()
-                .map(Address::host)
-                .toList();
-        List<Optional<VolumeCopy.Answer>> answers = FanOut.map(hosts, host -> {
-            try {
-                return Optional.of(VolumeCopy.on(context, host, volume.name()).measure(context));
-            } catch (RemoteException _) {
-                return Optional.empty();
-            }
-        });
-        Optional<Long> bytes = Optional.empty();
-        List<OldCopy> oldCopies = new ArrayList<>();
-        List<Address> unread = new ArrayList<>();
-        for (int index = 0; index < hosts.size(); index++) {
-            Address host = hosts.get(index);
-            Optional<VolumeCopy.Answer> answer = answers.get(index);
-            answer.ifPresentOrElse(
-                    found -> found.oldCopies().forEach((name, size) -> oldCopies.add(new OldCopy(name, host, size))),
-                    () -> unread.add(host));
-            if (host.equals(volume.host())) {
-                bytes = answer.filter(found -> found.generation() > 0).map(VolumeCopy.Answer::size);
-            }
+        if (context.outputs(volume.host().engine()).entries().isEmpty()) {
+            return new VolumeUsage(volume, Optional.empty());
         }
-        return new VolumeUsage(volume, bytes, oldCopies, unread);
+        try {
+            VolumeCopy.Answer answer =
+                    VolumeCopy.on(context, volume.host(), volume.name()).measure(context);
+            return new VolumeUsage(volume, Optional.of(answer.size()).filter(_ -> answer.generation() > 0));
+        } catch (RemoteException _) {
+            // The list names that host among those whose copies could not be read.
+            return new VolumeUsage(volume, Optional.empty());
+        }
     }
 }

@@ -76,9 +76,14 @@ class BackupsOnHostsTest {
                     .containsExactly("600");
             shell(lab, "echo one > " + DATA + "/rows; rm /srv/starts");
             skep.succeed("volume", "backup", "db", PASSWORD);
-            awaitServices(lab);
-            assertThat(skep.run("status", PASSWORD).text()).containsPattern("db +a +active .* ago +none yet\n");
+            assertThat(shell(lab, TASKS))
+                    .as("the tasks when the backup has ended")
+                    .hasSize(2);
+            assertThat(skep.run("status", PASSWORD).text())
+                    .doesNotContain("Service db-")
+                    .containsPattern("db +a +active .* ago +none yet\n");
 
+            refusesRestoreWithoutSpace(skep, lab);
             provesItself(skep, lab);
             survivesPowerLoss(skep, lab);
 
@@ -94,11 +99,11 @@ class BackupsOnHostsTest {
             assertThat(skep.run("volume", "list", PASSWORD).text()).contains("db.old-");
             assertThat(shell(lab, "sort -u /srv/starts")).containsExactly("found one");
 
-            skep.succeed("volume", "backup", "db", PASSWORD);
+            shell(lab, "sh /etc/skep/timers/volume-db.backup now");
             List<String> snapshots = skep.run("volume", "snapshots", "db", PASSWORD)
                     .text()
                     .lines()
-                    .filter(line -> line.matches("[0-9a-f]{8} .* good"))
+                    .filter(line -> line.matches("[0-9a-f]{8} .* scheduled +good"))
                     .toList();
             assertThat(snapshots).hasSize(2);
             awaitServices(lab);
@@ -134,6 +139,16 @@ class BackupsOnHostsTest {
         } finally {
             lab.removeAll();
         }
+    }
+
+    private static void refusesRestoreWithoutSpace(Skep skep, Lab lab) throws Exception {
+        shell(
+                lab,
+                "printf '%s\\n' '#!/bin/sh' 'echo; echo disk 9 9 0' > /usr/local/bin/df; chmod +x /usr/local/bin/df");
+        assertThat(skep.run("volume", "restore", "db", "-auto-approve", PASSWORD)
+                        .text())
+                .contains("has 0 B free. Nothing was downloaded");
+        shell(lab, "rm /usr/local/bin/df");
     }
 
     /** Leaves the volume as it was, and a good snapshot of it as the newest. */

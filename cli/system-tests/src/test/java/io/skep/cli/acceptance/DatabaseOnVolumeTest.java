@@ -6,7 +6,6 @@ import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import io.skep.plans.testing.Await;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -260,7 +259,7 @@ class DatabaseOnVolumeTest {
     @Test
     @Order(5)
     void one_apply_restores_the_database_after_its_host_is_deleted() throws Exception {
-        Process server = startS3Server();
+        Process server = BackupStorage.start(root, NETWORK + "1", SECRETS.get("SKEP_VAR_s3_key"));
         try {
             example.edit("# backup", BACKUP);
             String output = apply(0);
@@ -290,24 +289,6 @@ class DatabaseOnVolumeTest {
         } finally {
             server.destroyForcibly().waitFor();
         }
-    }
-
-    /** Only its S3 port is on the lab's network. */
-    private static Process startS3Server() throws Exception {
-        Path directory = Files.createDirectory(root.resolve("s3"));
-        Files.writeString(directory.resolve("s3.json"), """
-                {"identities": [{"name": "skep", "actions": ["Admin", "Read", "Write", "List"],
-                  "credentials": [{"accessKey": "id", "secretKey": "%s"}]}]}
-                """.formatted(SECRETS.get("SKEP_VAR_s3_key")));
-        String flags =
-                "server -dir=. -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false -master.peers=none -master.volumeSizeLimitMB=64"
-                        + " -volume.max=32 -volume.minFreeSpace=0 -filer.localSocket=filer.sock -s3 -s3.config=s3.json -s3.localSocket=s3.sock"
-                        + " -s3.port.iceberg=0 -s3.port=18333 -s3.ip.bind=" + NETWORK + "1";
-        String program = Path.of(System.getProperty("skep.home"), "target/seaweedfs/bin/weed")
-                .toString();
-        RunningProcess server = new LocalCommand(directory, (program + " " + flags).split(" ", -1)).start();
-        Await.that("SeaweedFS has started").until(server::text, log -> log.contains("Start Seaweed S3 API Server"));
-        return server.process();
     }
 
     private static void assertIntactOn(String host) throws Exception {

@@ -82,7 +82,7 @@ class BackupsTest extends FleetFixture {
         assertThat(world.file("a", STATE + "environment")).isPresent();
         assertThat(run(0, "volume list"))
                 .containsPattern(
-                        "db a active 0 B none yet files b active 0 B no backups OLD COPY HOST SIZE db.old-\\S+ b");
+                        "db a active 0 B none yet files b active 0 B no backups OLD COPY HOST SIZE IN USE UNTIL db.old-\\S+ b");
         assertThat(run(0, "volume list -json")).contains("\"name\":\"db.old-", "\"backup\":null");
 
         apply(moved.replaceAll("(?s)backup \\{.*?\n  }", ""));
@@ -194,7 +194,8 @@ class BackupsTest extends FleetFixture {
 
     @Test
     void a_new_volume_whose_repository_has_snapshots_is_not_created_empty_unasked() throws IOException {
-        apply(TOPOLOGY.replaceFirst("(?s)volume \"db\".*?\n}", ""));
+        writeTopology(TOPOLOGY.replaceFirst("(?s)volume \"db\".*?\n}", ""));
+        run(0, "apply -erase-volumes -auto-approve");
         writeTopology(TOPOLOGY);
         run(0, "plan -out=unaware.plan");
         repositoryHas("b", "db");
@@ -219,9 +220,16 @@ class BackupsTest extends FleetFixture {
         assertThat(run(0, "plan -detailed-exitcode")).contains("Backup script is outdated", "-replace=backup.db");
         assertThat(run(0, "status")).contains("script of volume db is outdated").doesNotContain("changed outside");
 
-        assertThat(run(0, "volume backup db")).contains("outdated");
-
         assertThat(run(0, "apply -replace=backup.db -auto-approve")).doesNotContain("outdated", "volume.db must");
+        assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
+    }
+
+    @Test
+    void a_manual_backup_first_replaces_the_script_of_an_earlier_release() {
+        world.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
+        run(0, "volume backup db");
+        assertThat(world.file("b", "/etc/skep/timers/volume-db.backup").orElseThrow())
+                .contains("run:manual");
         assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
     }
 

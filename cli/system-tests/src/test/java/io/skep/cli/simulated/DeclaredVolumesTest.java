@@ -207,7 +207,7 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(runningTasks()).isEmpty();
 
         assertThat(run(0, TOPOLOGY, "apply", "-auto-approve", "-replace=volume.db"))
-                .contains("volume.db (the data)");
+                .contains("volume.db (the data; no way back");
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly("alpha");
         run(0, TOPOLOGY, "plan", "-detailed-exitcode");
     }
@@ -222,14 +222,15 @@ class DeclaredVolumesTest extends FleetFixture {
     }
 
     @Test
-    void removing_a_volume_is_a_permanent_loss_and_needs_its_mounts_gone() throws IOException {
+    void erasing_a_volume_is_a_permanent_loss_and_needs_its_mounts_gone() throws IOException {
         create(TOPOLOGY);
         String unused = TOPOLOGY.substring(0, TOPOLOGY.indexOf("service "));
 
         assertThat(run(REFUSED, TOPOLOGY.replace(VOLUME, ""), "plan")).contains("Volume is still in use");
         assertThat(run(REFUSED, TOPOLOGY.replace("volume \"db\" {", "volume \"data\" { name = \"db\" "), "plan"))
                 .contains("moved { from = volume.db to = volume.data }");
-        assertThat(run(0, unused, "apply", "-auto-approve")).contains("Lost for good: volume.db (the data)");
+        assertThat(run(0, unused, "apply", "-auto-approve", "-erase-volumes"))
+                .contains("Lost for good: volume.db (the data;");
 
         assertThat(world.file("alpha", DATA)).isEmpty();
     }

@@ -58,7 +58,7 @@ class LossesLastTest extends FleetFixture {
 
         String output = apply(MANAGER + database("young") + machine("fresh", ""));
 
-        assertThat(output).containsSubsequence("Create service young", "Remove service old", "Erase volume old");
+        assertThat(output).containsSubsequence("Create service young", "Remove service old", "Keep volume old");
         assertThat(output).containsSubsequence("Configure Docker Engine on fresh", "Destroy host worn");
     }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,6 +28,8 @@ public final class VolumeMonitor {
 
     private static final String ELSEWHERE = "Volume has data on another host";
     private static final String OUTDATED = "Volume returns to an earlier copy";
+
+    private static final int MAX_OLD_COPIES = 50;
 
     private final SimulatedWorld world;
     private final SortedMap<String, Volume> volumes = new TreeMap<>();
@@ -137,6 +140,9 @@ public final class VolumeMonitor {
             if (!volume.lost && !hasCompleteCopy(name, volume)) {
                 if (!volume.givenUp) {
                     violated("no host has every write to " + name + " after " + moment);
+                } else if (world.names().containsAll(volume.hosts) && !hasOldCopy(name, volume)) {
+                    violated(name + " was removed from a host that stays, and no old copy has every write after "
+                            + moment);
                 }
                 forget(volume);
             }
@@ -171,6 +177,12 @@ public final class VolumeMonitor {
     private boolean hasCompleteCopy(String name, Volume volume) {
         return world.names().stream()
                 .anyMatch(host -> read(host, name).orElse("").startsWith(volume.acknowledged));
+    }
+
+    /** Guarantee 23. A simulated host numbers its old copies. */
+    private boolean hasOldCopy(String name, Volume volume) {
+        return IntStream.rangeClosed(1, MAX_OLD_COPIES)
+                .anyMatch(number -> hasCompleteCopy(name + ".old-" + number, volume));
     }
 
     private Optional<String> read(String host, String name) {

@@ -89,6 +89,11 @@ public interface PlanContext {
         return false;
     }
 
+    /** Returns whether {@code -erase-volumes} does without old copies and last backups. */
+    default boolean erasesVolumes() {
+        return false;
+    }
+
     /** Returns whether the topology includes a Terraform root module, by {@code terraform_files}. */
     default boolean readsTerraformFiles() {
         return false;

@@ -14,6 +14,7 @@ import java.util.List;
  *     instead of failing the apply
  * @param refresh whether to refresh before planning; if not, the plan trusts the state, and apply rejects it if the state
  *     was wrong
+ * @param eraseVolumes whether a declared volume that is destroyed leaves neither an old copy nor a last backup
  */
 public record PlanOptions(
         List<String> targets,
@@ -21,7 +22,8 @@ public record PlanOptions(
         List<String> replaces,
         Mode mode,
         boolean forgetUnreachable,
-        boolean refresh) {
+        boolean refresh,
+        boolean eraseVolumes) {
 
     /** The planning mode. */
     public enum Mode {
@@ -48,6 +50,17 @@ public record PlanOptions(
         replaces = List.copyOf(replaces);
     }
 
+    /** Creates options that keep a way back to the data of volumes. */
+    public PlanOptions(
+            List<String> targets,
+            List<String> excludes,
+            List<String> replaces,
+            Mode mode,
+            boolean forgetUnreachable,
+            boolean refresh) {
+        this(targets, excludes, replaces, mode, forgetUnreachable, refresh, false);
+    }
+
     /** Creates the options of a plan that is limited to the given targets. */
     public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
         this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.NORMAL, forgetUnreachable, true);
@@ -56,6 +69,11 @@ public record PlanOptions(
     /** Returns the options of a plan of all resources in the given mode. */
     public static PlanOptions of(Mode mode) {
         return new PlanOptions(List.of(), List.of(), List.of(), mode, false, true);
+    }
+
+    /** Returns these options for a plan that erases volumes at once. */
+    public PlanOptions erasingVolumes() {
+        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, true);
     }
 
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */

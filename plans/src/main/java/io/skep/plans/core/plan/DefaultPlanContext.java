@@ -95,6 +95,11 @@ final class DefaultPlanContext implements PlanContext {
                 .contains(address);
     }
 
+    @Override
+    public boolean erasesVolumes() {
+        return inputs.options().eraseVolumes();
+    }
+
     private SortedSet<Address> computeDesiredAddresses(String kind) {
         TreeSet<Address> all = new TreeSet<>(addresses(kind));
         all.removeIf(address -> !existsAfterApply(address));

@@ -16,6 +16,7 @@ import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SwarmStatusReader;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -135,7 +136,7 @@ class SurgeTest extends DrainFixture {
         fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
-        assertThat(SwarmStatusReader.read(fleet.context).orElseThrow().services())
+        assertThat(SwarmStatusReader.read(fleet.context, Map.of()).orElseThrow().services())
                 .allMatch(ServiceStatus::managed);
     }
 

@@ -7,14 +7,15 @@ import io.skep.cli.session.CommandGroup;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.VolumesView;
+import io.skep.cli.volume.OldCopies;
 import io.skep.cli.volume.VolumeBackups;
 import io.skep.cli.volume.VolumeUsage;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Parameters;
             VolumeCommand.BackUpVolume.class,
             VolumeCommand.DrillVolume.class,
             VolumeCommand.ListSnapshots.class,
-            VolumeCommand.RestoreSnapshot.class
+            VolumeRestoreCommand.class,
+            VolumeCommand.EraseCopies.class
         })
 public final class VolumeCommand extends CommandGroup {
 
@@ -50,20 +52,21 @@ public final class VolumeCommand extends CommandGroup {
         @Override
         public Integer call() throws Exception {
             return options.run(session -> session.withCurrentTopology((_, loaded) -> {
-                List<VolumeUsage> volumes = new ArrayList<>();
+                List<VolumeUsage> volumes = List.of();
+                OldCopies old = OldCopies.NONE;
                 SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
                 Optional<State> state = session.store().load();
                 if (state.isPresent()) {
                     ReadContext context = runner.refresh(state.get()).context();
-                    for (VolumeHealth volume : VolumeHealth.readAll(state.get(), context)) {
-                        volumes.add(VolumeUsage.measure(context, volume));
-                    }
+                    volumes = FanOut.map(
+                            VolumeHealth.readAll(state.get(), context), volume -> VolumeUsage.measure(context, volume));
+                    old = OldCopies.read(context);
                 }
                 return print(
                         options,
                         options.output().json()
-                                ? VolumesView.listJson(volumes)
-                                : new VolumesView(runner.startTime()).list(volumes));
+                                ? VolumesView.listJson(volumes, old)
+                                : new VolumesView(runner.startTime()).list(volumes, old));
             }));
         }
     }
@@ -107,7 +110,7 @@ public final class VolumeCommand extends CommandGroup {
     @Command(
             name = "backup",
             description = {
-                "Back up a volume now, as its schedule would.",
+                "Back up a volume now. This snapshot pushes out no other.",
                 "This stops the volume's tasks if its backup block has stop = true. The backup continues if skep is interrupted."
             },
             footer = "  skep volume backup db")
@@ -150,42 +153,44 @@ public final class VolumeCommand extends CommandGroup {
             description = "List a volume's snapshots, oldest first. Works while the volume's host is lost.",
             footer = "  skep volume snapshots db")
     static final class ListSnapshots extends OnBackups {
+
+        @Option(
+                names = "--all",
+                description = "Also list those that may be from before the topology or the volume was renamed.")
+        private boolean all;
+
         @Override
         ExitCode run(SwarmOperationRunner runner, VolumeBackups backups, DeferredValues values)
                 throws InterruptedException {
-            List<Snapshot> snapshots = backups.snapshots(values);
+            SnapshotListing listing = backups.snapshots(values);
+            List<SnapshotListing.Other> others = backups.possiblyRenamed(listing);
             return print(
                     options,
                     options.output().json()
-                            ? VolumesView.snapshotsJson(snapshots)
-                            : new VolumesView(runner.startTime()).snapshots(snapshots));
+                            ? VolumesView.snapshotsJson(listing.own(), others)
+                            : new VolumesView(runner.startTime()).snapshots(listing.own(), others, all));
         }
     }
 
     @Command(
-            name = "restore",
+            name = "erase",
             description = {
-                "Restore a snapshot in place, or into a new volume.",
-                "In place, the services pause after the download, and the present data is kept as an old copy."
+                "Erase old copies for good.",
+                "To erase a declared volume, remove its block and apply with -erase-volumes."
             },
-            footer = {"  skep volume restore db -to=db-copy", "  skep volume restore db -snapshot=1a2b3c4d"})
-    static final class RestoreSnapshot extends OnBackups {
-        @Option(
-                names = "--snapshot",
-                paramLabel = "ID",
-                description = "The snapshot to restore. Default: the newest good one.")
-        private String snapshot = Snapshot.LATEST;
+            footer = "  skep volume erase db.old-20270105-031500")
+    static final class EraseCopies implements Callable<Integer> {
 
-        @Option(
-                names = "--to",
-                paramLabel = "NAME",
-                description = "Restore into a new volume of this name, and leave the declared one alone.")
-        private @Nullable String to;
+        @Mixin
+        private final SessionOptions options = new SessionOptions();
 
-        @Option(
-                names = "--host",
-                paramLabel = "HOST",
-                description = "The host of the new volume, which needs restic. Default: the declared volume's host.")
+        @Parameters(
+                paramLabel = "COPY",
+                arity = "1..*",
+                description = "The name of an old copy, as skep volume list shows it.")
+        private final List<String> names = new ArrayList<>();
+
+        @Option(names = "--host", paramLabel = "HOST", description = "The host, if several have a copy of that name.")
         private @Nullable String host;
 
         @Option(names = "--auto-approve", description = "Skip interactive approval.")
@@ -193,39 +198,43 @@ public final class VolumeCommand extends CommandGroup {
 
         @Override
         public Integer call() throws Exception {
-            if (host != null && to == null) {
-                throw new UserError("-host needs -to. To move a declared volume, change its host in the topology.");
-            }
-            return super.call();
-        }
+            return SwarmOperationRunner.run(options, (runner, _, state) -> {
+                ReadContext context = runner.refresh(state).context();
+                OldCopies copies = OldCopies.read(context);
+                List<OldCopies.Proposal> erasures = names.stream()
+                        .distinct()
+                        .map(name -> OldCopies.erase(context, copies.find(context, name, Optional.ofNullable(host))))
+                        .toList();
+                List<String> arguments = new ArrayList<>(names);
+                Optional.ofNullable(host).ifPresent(given -> arguments.add("-host=" + given));
+                NextStep again = NextStep.skep("volume erase", arguments);
 
-        @Override
-        ExitCode run(SwarmOperationRunner runner, VolumeBackups backups, DeferredValues values)
-                throws InterruptedException {
-            VolumeBackups.Restore restore = to == null
-                    ? backups.restore(values, snapshot)
-                    : backups.restoreBeside(values, snapshot, to, Optional.ofNullable(host));
-            List<String> arguments = new ArrayList<>(
-                    List.of(name, "-snapshot=" + restore.snapshot().id()));
-            Optional.ofNullable(to).ifPresent(given -> arguments.add("-to=" + given));
-            Optional.ofNullable(host).ifPresent(given -> arguments.add("-host=" + given));
-            NextStep again = NextStep.skep("volume restore", arguments);
-            runner.print(restore.preview());
-            if (!autoApprove
-                    && !(options.output().canPrompt()
-                            && ConfirmationPrompt.requiringYes(options.skep().context(), "\nRestore this snapshot?")
-                                    .confirm(runner.commandLine(again) + " -auto-approve"))) {
-                runner.refuse(
-                        "The restore was not approved, so nothing was changed",
-                        NextStep.manual("To approve without a prompt, add -auto-approve."));
-                return ExitCode.REFUSED;
-            }
-            Optional<ExitCode> failure = runner.execute(List.of(restore.step()), again);
-            if (failure.isEmpty()) {
-                runner.print("\nRestored snapshot " + restore.snapshot().id() + " into volume "
-                        + (to == null ? backups.volume().name() : to) + ".");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+                erasures.forEach(erasure -> runner.print(erasure.preview()));
+                String question = erasures.size() == 1 ? "Erase this copy?" : "Erase these copies?";
+                if (!autoApprove && !isApproved(options, runner, "erasure", question, again)) {
+                    return ExitCode.REFUSED;
+                }
+                Optional<ExitCode> failure = runner.execute(
+                        erasures.stream().map(OldCopies.Proposal::step).toList(), NextStep.skep("volume", "list"));
+                if (failure.isEmpty()) {
+                    runner.print("\nErased " + String.join(", ", names) + ".");
+                }
+                return failure.orElse(ExitCode.SUCCESS);
+            });
         }
+    }
+
+    /** Asks for approval, and reports the refusal if it is not given. */
+    static boolean isApproved(
+            SessionOptions options, SwarmOperationRunner runner, String action, String question, NextStep again) {
+        boolean approved = options.output().canPrompt()
+                && ConfirmationPrompt.requiringYes(options.skep().context(), "\n" + question)
+                        .confirm(runner.commandLine(again) + " -auto-approve");
+        if (!approved) {
+            runner.refuse(
+                    "The " + action + " was not approved, so nothing was changed",
+                    NextStep.manual("To approve without a prompt, add -auto-approve."));
+        }
+        return approved;
     }
 }

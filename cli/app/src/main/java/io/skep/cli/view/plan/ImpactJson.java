@@ -3,11 +3,14 @@ package io.skep.cli.view.plan;
 import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.QuorumMargin;
+import io.skep.cli.impact.WayBack;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.provision.firewall.ClosedPorts;
+import io.skep.provision.timer.NewestBackups;
+import io.skep.swarm.backup.DoomedSnapshots;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.HostContents;
 import io.skep.swarm.impact.HostImpact;
@@ -37,6 +40,18 @@ public final class ImpactJson {
                 .withEach("volumes", impact.volumes(), ImpactJson::volume)
                 .with("quorum", impact.quorum().map(ImpactJson::quorum))
                 .withEach("losses", impact.losses(), ImpactJson::loss)
+                .withIf(
+                        !impact.waysBack().isEmpty(),
+                        "ways_back",
+                        impact.waysBack().stream()
+                                .map(way -> wayBack(way).map())
+                                .toList())
+                .withIf(
+                        !impact.doomedSnapshots().isEmpty(),
+                        "doomed_snapshots",
+                        impact.doomedSnapshots().stream()
+                                .map(doomed -> doomedSnapshots(doomed).map())
+                                .toList())
                 .withIf(
                         !impact.closedPorts().isEmpty(),
                         "closed_ports",
@@ -71,6 +86,27 @@ public final class ImpactJson {
                                 .with("effect", container.fate().key()))
                 .with("volumes", host.volumes())
                 .with("other_swarm", host.otherSwarm().map(ImpactJson::otherSwarm));
+    }
+
+    private static JsonWriter.Fields wayBack(WayBack way) {
+        return JsonWriter.object()
+                .with("address", way.volume().toString())
+                .with("host", way.host().toString())
+                .with("old_copy", way.oldCopy())
+                .with("last_backup", way.lastBackup())
+                .with("has_backups", way.hasBackups())
+                .with("newest_snapshot", way.newest().flatMap(NewestBackups.NewestBackup::time));
+    }
+
+    private static JsonWriter.Fields doomedSnapshots(DoomedSnapshots backup) {
+        return JsonWriter.object()
+                .with("address", backup.backup().toString())
+                .with("read", backup.read())
+                .withEach(
+                        "snapshots",
+                        backup.doomed(),
+                        snapshot ->
+                                JsonWriter.object().with("id", snapshot.id()).with("time", snapshot.time()));
     }
 
     private static JsonWriter.Fields closedPorts(ClosedPorts closed) {

@@ -89,6 +89,7 @@ public final class ImpactView {
         }
         List<Address> overlapping = overlapping(plan, impact);
         HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
+        DataImpactView data = new DataImpactView(impact, detail);
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
                 new Topic("Engines restarted without a drain", true, restarts(impact)),
@@ -109,6 +110,11 @@ public final class ImpactView {
                         "Volumes restored from a backup, without what was written since",
                         true,
                         volumes(impact.volumes(), true)),
+                new Topic("Volumes that are removed, and the way back to their data", true, data.waysBack()),
+                new Topic(
+                        "Snapshots that the next backup removes, because keep is shorter",
+                        true,
+                        data.doomedSnapshots()),
                 new Topic("Services that may restart or stop", false, services(impact.services())),
                 new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
                 new Topic(
@@ -126,8 +132,8 @@ public final class ImpactView {
                     "The swarm's list of services was not read, so others may be affected too", true, List.of()));
         }
         impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
-        if (!impact.losses().isEmpty()) {
-            topics.add(new Topic("Lost for good", true, losses(impact.losses(), hosts)));
+        if (!data.losses().isEmpty()) {
+            topics.add(new Topic("Lost for good", true, losses(data, hosts)));
         } else if (impact.leavingData().isEmpty()
                 && overlapping.isEmpty()
                 && impact.hosts().isEmpty()
@@ -294,7 +300,8 @@ public final class ImpactView {
         return new Topic(heading, lowest.margin() < 0, items);
     }
 
-    private static List<Item> losses(List<PermanentLoss> losses, HostImpactView hosts) {
+    private static List<Item> losses(DataImpactView data, HostImpactView hosts) {
+        List<PermanentLoss> losses = data.losses();
         List<Item> items = new ArrayList<>();
         for (LossKind kind : LossKind.values()) {
             List<PermanentLoss> ofKind =
@@ -310,7 +317,8 @@ public final class ImpactView {
                                             : lost.size() + " machines and their disks");
                         case LOCAL_VOLUMES -> lostVolumes(ofKind, "any data in these local volumes on those machines");
                         case ANONYMOUS_VOLUMES -> lostVolumes(ofKind, "Swarm removes it with the task's container");
-                        case VOLUME -> addresses(lost, "the data");
+                        case VOLUME -> lost.stream().map(data::lostVolume).toList();
+                        case SNAPSHOTS -> data.lostSnapshots();
                         case CONTENT -> addresses(lost, "any content that skep did not write");
                         case SECRET -> addresses(lost, "the value, unless you have a copy");
                         case SWARM -> addresses(lost, "its Raft data, certificate authority and join tokens");

@@ -1,0 +1,90 @@
+package io.skep.provision.timer;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.resource.OnHostType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Backs up a declared volume that goes with its host, once its services have let go of it.
+ *
+ * @param spec the spec of the backups, without its credentials, which the host has
+ * @param required whether the machine is deleted, so that no old copy stays either
+ */
+public record LastBackup(Address address, Address target, Entries spec, boolean required) implements Step {
+
+    /** The observed statuses of a volume whose data is on a host that responds. */
+    private static final Set<Value> WITH_DATA =
+            Set.of(Values.text("active"), Values.text("inactive"), Values.text("outdated"));
+
+    /** Returns the step for a backup that is deleted, if the plan takes its volume's host out of the swarm and the data along. */
+    static Optional<Step> ifNeeded(Change.Delete delete, PlanContext context) {
+        Address volume = delete.address().as(Kinds.VOLUME);
+        Address host = OnHostType.hostOf(delete.address(), delete.before());
+        boolean isPossible = context.observed(delete.address()) instanceof Observed.Present
+                && context.observed(volume) instanceof Observed.Present present
+                && WITH_DATA.contains(present.values().get(TimerType.STATUS))
+                && OnHostType.hostOf(volume, present.values()).equals(host);
+        boolean hostLeaves =
+                isDestroyed(context.change(host)) || context.change(host.engine()) instanceof Change.Delete;
+        if (!isPossible || !hostLeaves || !isDestroyed(context.change(volume)) || context.erasesVolumes()) {
+            return Optional.empty();
+        }
+        return Optional.of(new LastBackup(
+                delete.address(),
+                host,
+                BackupSpec.withoutCredentials(delete.before()),
+                !OnHostType.hostRemains(context, host)));
+    }
+
+    private static boolean isDestroyed(Change change) {
+        return change instanceof Change.Delete || change instanceof Change.Replace;
+    }
+
+    @Override
+    public String title() {
+        return "Make a last backup of volume " + BackupSpec.of(spec).volume() + " on " + target.label();
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        Address volume = address.as(Kinds.VOLUME);
+        return List.of(new Effect.BacksUp(volume), new Effect.InterruptsUsers(volume));
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        // The services may have run again since an earlier attempt, so its snapshot does not count.
+        String stamp = Long.toString(context.now().toEpochMilli());
+        try {
+            return new RunBackup(address, target, spec, stamp).backUp(context, "last");
+        } catch (RemoteException failure) {
+            if (required) {
+                throw failure.advising(NextStep.manual("The data is still on " + target.label()
+                        + ". Repair the backup, or add -erase-volumes to give the data up without one."));
+            }
+            context.progress("warning: " + failure.getMessage() + ". Only the old copy on " + target.label()
+                    + " will have the newest data");
+            return Entries.NONE;
+        }
+    }
+}

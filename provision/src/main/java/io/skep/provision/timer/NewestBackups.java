@@ -1,0 +1,112 @@
+package io.skep.provision.timer;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.resource.OnHostType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/** Reads when the volumes that a plan takes away were last backed up. The hosts' records tell, so no credentials are needed. */
+public final class NewestBackups implements PlanCheck {
+
+    private static final String KEY = "newest_backups";
+    private static final SpecReader<Forecasts> READER = SpecReader.of(Forecasts.class);
+
+    /**
+     * The last good backup of a volume.
+     *
+     * @param time empty if the volume has had none
+     * @param age a phrase such as {@code 5 hours}, at the time of the plan
+     * @param repositoryHost the name of a host that the plan deletes, and whose address is that of the repository
+     */
+    public record NewestBackup(
+            String address, Optional<String> time, Optional<String> age, Optional<String> repositoryHost) {}
+
+    private record Forecasts(List<NewestBackup> newestBackups) {}
+
+    /** Returns what a plan has found out about a volume. There is nothing if it has no backups, or its host was not read. */
+    public static Optional<NewestBackup> fromStored(Entries forecasts, Address volume) {
+        return READER.read(forecasts).newestBackups().stream()
+                .filter(backup -> backup.address().equals(volume.toString()))
+                .findFirst();
+    }
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        return List.of();
+    }
+
+    @Override
+    public Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
+            throws InterruptedException {
+        SortedSet<Address> leaving = effects.subjects(Effect.ErasesData.class);
+        leaving.addAll(effects.subjects(Effect.RetiresData.class));
+        List<Address> volumes =
+                leaving.stream().filter(address -> address.is(Kinds.VOLUME)).toList();
+        List<Value> found = FanOut.map(volumes, scope.parallelism(), volume -> read(context, volume, effects)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        return found.isEmpty() ? Entries.NONE : Entries.NONE.with(KEY, new Value.Items(found));
+    }
+
+    /** The keys belong to the format of saved plans. */
+    private static Optional<Value> read(ReadContext context, Address volume, PlanEffects effects)
+            throws InterruptedException {
+        Address backup = volume.as(Kinds.BACKUP);
+        if (!(context.observed(backup) instanceof Observed.Present timer)) {
+            return Optional.empty();
+        }
+        String repository = BackupSpec.of(timer.values()).repository().known().orElse("");
+        Value server = effects.subjects(Effect.DeletesMachine.class).stream()
+                .filter(host -> serves(HostOutputs.of(context.outputs(host)), repository))
+                .findFirst()
+                .<Value>map(host -> Values.text(host.label()))
+                .orElse(Value.NOTHING);
+        Entries entry =
+                Entries.NONE.with("address", Values.text(volume.toString())).with("repository_host", server);
+        try {
+            Optional<Instant> time = BackupRecord.read(
+                            context,
+                            OnHostType.hostOf(backup, timer.values()),
+                            BackupSpec.of(timer.values()).volume())
+                    .lastGood();
+            return Optional.of(time.map(taken -> entry.with("time", Values.text(taken.toString()))
+                            .with("age", Values.text(ageOf(taken, context.now()))))
+                    .orElse(entry));
+        } catch (RemoteException e) {
+            context.progress("warning: the last backup of " + volume + " is not known: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static boolean serves(HostOutputs host, String repository) {
+        List<String> words = List.of(repository.split("[:/@]", -1));
+        return Stream.concat(host.address().stream(), host.privateAddress().stream())
+                .anyMatch(words::contains);
+    }
+
+    private static String ageOf(Instant taken, Instant now) {
+        return Wording.age(taken.isAfter(now) ? Duration.ZERO : Duration.between(taken, now));
+    }
+}

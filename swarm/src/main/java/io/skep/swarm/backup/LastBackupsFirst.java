@@ -1,0 +1,72 @@
+package io.skep.swarm.backup;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Guarantee 23: a volume's last backup comes after its services have let go of it, so that it has every write. It comes before all else
+ * that the plan destroys, because any host, mount or service may be what serves the repository.
+ */
+public final class LastBackupsFirst implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> backups = graph.steps().stream()
+                .filter(node -> node.has(Effect.BacksUp.class))
+                .toList();
+        if (backups.isEmpty()) {
+            return List.of();
+        }
+        backups.forEach(backup -> orderAroundVolume(graph, context, backup));
+
+        Predicate<Node> isNeededFirst = graph.awaitedBy(backups);
+        List<Node> removals = graph.steps().stream()
+                .filter(node -> context.change(node.step().address()) instanceof Change.Delete)
+                .filter(node -> !backups.contains(node) && !isNeededFirst.test(node))
+                .toList();
+        backups.forEach(backup -> graph.preferAll(removals, backup));
+        return List.of();
+    }
+
+    private static void orderAroundVolume(StepGraph graph, PlanContext context, Node backup) {
+        Address volume = backup.step().address().as(Kinds.VOLUME);
+        LocalVolumeSpec before = LocalVolumeSpec.before(context, volume).orElseThrow();
+        graph.require(graph.steps(volume).getFirst(), backup);
+        graph.steps().stream()
+                .filter(node -> node.effects().contains(new Effect.DeletesMachine(before.hostAddress())))
+                .forEach(deletion -> graph.require(deletion, backup));
+
+        for (Address service : context.addresses(Kinds.SERVICE)) {
+            List<Node> steps = graph.steps(service);
+            if (!steps.isEmpty()
+                    && mounts(context.valuesBefore(service), before.name())
+                    && !mounts(context.spec(service), before.name())) {
+                graph.prefer(backup, steps.getLast());
+            }
+        }
+    }
+
+    private static boolean mounts(Optional<Entries> service, String volume) {
+        return service.map(ServiceSpec::of)
+                .filter(spec -> LocalVolumeSpec.mountedBy(spec).contains(volume))
+                .isPresent();
+    }
+}

@@ -1,0 +1,154 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what a volume that a plan creates may have held before, outside its own snapshots: an old copy, the snapshots of another name,
+ * or a volume that the same plan removes. Has no side effects.
+ */
+final class EarlierData {
+
+    private EarlierData() {}
+
+    private static boolean isNew(PlanContext context, Address volume) {
+        return context.change(volume) instanceof Change.Create
+                && LocalVolumeSpec.before(context, volume).isEmpty()
+                && !context.isReplacementRequested(volume);
+    }
+
+    /** Returns the old copy that a new volume gets back: its block was removed and is added again, and no snapshot is newer. */
+    static Optional<OldCopy> returningCopy(PlanContext context, Address volume) {
+        return context.spec(volume)
+                .flatMap(LocalVolumeSpec::ifLocal)
+                .filter(spec -> isNew(context, volume) && !VolumeRoutes.leaves(context, spec.hostAddress()))
+                .flatMap(spec -> newestCopy(context, volume, spec)
+                        .filter(copy -> copy.removed() && copy.host().equals(spec.hostAddress())));
+    }
+
+    /** Returns a volume's newest old copy on any host, unless its newest good snapshot is later. */
+    private static Optional<OldCopy> newestCopy(PlanContext context, Address volume, LocalVolumeSpec spec) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        Instant saved = survey.newestSnapshot(volume).map(Snapshot::time).orElse(Instant.MIN);
+        return survey.of(spec.name()).entrySet().stream()
+                .flatMap(answer -> OldCopy.in(answer.getKey(), answer.getValue()).stream())
+                .max(OldCopy.BY_TIME)
+                .filter(copy -> !copy.time().orElse(Instant.MAX).isBefore(saved));
+    }
+
+    /** Says which earlier data a new volume gets, or starts without. */
+    static List<Diagnostic> describe(PlanContext context, Address volume, LocalVolumeSpec spec) {
+        if (!isNew(context, volume)) {
+            return List.of();
+        }
+        Optional<OldCopy> returning = returningCopy(context, volume);
+        if (returning.isPresent()) {
+            return List.of(Diagnostic.warning(
+                            "Volume gets its data back",
+                            context.describe(volume) + " was removed, and "
+                                    + spec.hostAddress().label()
+                                    + " has kept its data as " + returning.get().name()
+                                    + ". This plan brings that copy back.")
+                    .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
+                            + "."));
+        }
+        boolean restored = DeclaredVolumeType.isRestored(context, volume);
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        List<Diagnostic> found = new ArrayList<>();
+        newestCopy(context, volume, spec)
+                .filter(_ -> !restored
+                        || !survey.newestSnapshot(volume).map(Snapshot::manual).orElse(false))
+                .ifPresent(copy -> found.add(Diagnostic.warning(
+                                "Old copy is not used",
+                                context.describe(volume) + (restored ? " is restored from a snapshot" : " starts empty")
+                                        + ", although " + copy.host().label() + " has " + (restored ? "a later" : "an")
+                                        + " old copy of it, " + copy.name() + ".")
+                        .withHint(
+                                "To use that data, run `" + copy.restoreCommand(spec.name()) + "` after this apply.")));
+        if (!survey.hasSnapshots(volume)) {
+            describeOtherNames(
+                            spec.name(),
+                            survey.possiblyRenamed(volume, spec.name(), declaredNames(context)),
+                            survey.time())
+                    .ifPresent(text ->
+                            found.add(Diagnostic.warning("Repository has snapshots under another name", text + ".")));
+        }
+        return found;
+    }
+
+    /** Returns the names of the declared volumes, before and after a plan. */
+    static List<String> declaredNames(PlanContext context) {
+        return context.addresses(Kinds.VOLUME).stream()
+                .flatMap(volume -> Stream.concat(
+                        LocalVolumeSpec.before(context, volume).stream(),
+                        context.spec(volume).flatMap(LocalVolumeSpec::ifLocal).stream()))
+                .map(LocalVolumeSpec::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Another topology may only share the repository, so its snapshots are never restored unless the user names one. */
+    static Optional<String> describeOtherNames(String name, List<SnapshotListing.Other> others, Instant now) {
+        return others.reversed().stream()
+                .findFirst()
+                .map(newest -> "Volume " + name + " starts empty, but its repository has snapshots of "
+                        + newest.source()
+                        + ". The newest is " + newest.snapshot().describe(now)
+                        + ". If that is this volume's data from before a renaming, run `skep volume restore " + name
+                        + " -snapshot=" + newest.snapshot().id() + "` after this apply");
+    }
+
+    /** Finds a new, empty volume that is mounted where a volume that the plan removes is mounted now. */
+    static Optional<Diagnostic> describeRenaming(PlanContext context, Address removed, LocalVolumeSpec before) {
+        Set<String> targets = context.addresses(Kinds.SERVICE).stream()
+                .flatMap(service -> targetsOf(VolumeRoutes.running(context, service), before.name()))
+                .collect(Collectors.toSet());
+        return LocalVolumeSpec.desired(context).entrySet().stream()
+                .filter(volume -> startsEmpty(context, volume.getKey()))
+                .filter(volume -> context.desiredAddresses(Kinds.SERVICE).stream()
+                        .map(service -> ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
+                        .flatMap(service -> targetsOf(service, volume.getValue().name()))
+                        .anyMatch(targets::contains))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .map(successor -> Diagnostic.warning(
+                                "Volume seems to be renamed",
+                                "This plan removes " + removed + ", and mounts the new, empty "
+                                        + context.describe(successor)
+                                        + " in its place. The service starts without its data.")
+                        .withHint("To keep the data, set name = " + ValuePrinter.quote(before.name()) + " in "
+                                + successor + ", mount that name, and add the block moved { from = "
+                                + removed.reference()
+                                + "  to = " + successor.reference() + " }."));
+    }
+
+    private static boolean startsEmpty(PlanContext context, Address volume) {
+        return isNew(context, volume)
+                && returningCopy(context, volume).isEmpty()
+                && !DeclaredVolumeType.isRestored(context, volume);
+    }
+
+    private static Stream<String> targetsOf(ServiceSpec service, String name) {
+        return service.mounts().stream()
+                .filter(mount -> mount.type().equals("volume") && mount.source().is(name))
+                .flatMap(mount -> mount.target().known().stream());
+    }
+}

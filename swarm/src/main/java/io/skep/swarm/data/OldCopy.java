@@ -1,0 +1,66 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A Docker volume named {@code VOLUME.old-TIME}, with the data that a declared volume had before it was moved, restored, replaced or
+ * removed.
+ *
+ * @param bytes 0 unless it was measured
+ * @param removed whether the volume's block was removed, and the host has had no volume of that name since
+ */
+public record OldCopy(String name, Address host, long bytes, boolean removed) {
+
+    /** Orders copies by their time. */
+    public static final Comparator<OldCopy> BY_TIME =
+            Comparator.comparing((OldCopy copy) -> copy.stamp().length()).thenComparing(OldCopy::stamp);
+
+    private static final String INFIX = ".old-";
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
+
+    /** Lists and measures the old copies on a host, whether or not their volumes are still declared. */
+    public static List<OldCopy> listOn(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        return in(host, VolumeCopy.on(context, host, "all").readOldCopies(context));
+    }
+
+    /** Returns the old copies that a host has named in an answer. */
+    static List<OldCopy> in(Address host, VolumeCopy.Answer answer) {
+        return answer.all("copy").stream()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new OldCopy(words[0], host, Long.parseLong(words[1]), words[2].equals("removed")))
+                .toList();
+    }
+
+    /** Returns the name of the volume that had this data. */
+    public String volume() {
+        return name.substring(0, name.lastIndexOf(INFIX));
+    }
+
+    private String stamp() {
+        return name.substring(name.lastIndexOf(INFIX) + INFIX.length());
+    }
+
+    /** Returns when the data was last in use. A simulated host only numbers its copies. */
+    public Optional<Instant> time() {
+        try {
+            return Optional.of(LocalDateTime.parse(stamp(), STAMP).toInstant(ZoneOffset.UTC));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the command that gives this data to a volume. */
+    String restoreCommand(String volume) {
+        return "skep volume restore " + volume + " -copy=" + name;
+    }
+}

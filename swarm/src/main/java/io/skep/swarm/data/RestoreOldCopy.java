@@ -1,0 +1,76 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Gives a volume the data of an {@link OldCopy}, by renaming the copy. What the volume held becomes an old copy in turn.
+ *
+ * @param host the volume's host, to which the data is moved if the copy is on another
+ * @param inPlace false for a volume that is not in the state. The copy then only gets its name, and an apply takes it over.
+ */
+public record RestoreOldCopy(Address address, Address host, String name, Address copyHost, String copy, boolean inPlace)
+        implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Bring back " + copy + " on " + copyHost.label() + " as volume " + name;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return inPlace ? List.of(new Effect.InterruptsUsers(address)) : List.of();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        VolumeCopy revived = VolumeCopy.on(context, copyHost, name);
+        if (!inPlace) {
+            revived.run(context, "rename_old", copy);
+            return Entries.NONE;
+        }
+        revived.run(context, "idle", copy);
+        swap(context, revived);
+        new VolumeMove(context, List.of(find(context)), host).run(true, List.of());
+        VolumeCopy placed = VolumeCopy.on(context, host, name);
+        return VolumeOutputs.toStored(context, placed, placed.read(context));
+    }
+
+    private VolumeLocation find(ApplyContext context) throws RemoteException, InterruptedException {
+        return VolumeLocation.find(context, address, name, host).requireKnown(name);
+    }
+
+    /** The data continues the volume's present series, so that its next snapshot is the one that a restore takes. */
+    private void swap(ApplyContext context, VolumeCopy revived) throws RemoteException, InterruptedException {
+        VolumeLocation location = find(context);
+        VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));
+        VolumeGate gate = new VolumeGate(context, List.of(name), Math.max(location.generation(), stored.generation()));
+        List<VolumeCopy> inUse = Stream.concat(location.newest().stream(), Stream.of(revived))
+                .distinct()
+                .toList();
+        for (VolumeCopy each : inUse) {
+            gate.requireNoOtherUsers(each, each.readUsers(context));
+        }
+        try {
+            gate.close(inUse);
+            revived.run(context, "revive", copy, gate.nextGeneration(), stored.series() == 0 ? "" : stored.series());
+        } catch (RemoteException | InterruptedException failure) {
+            if (location.isActive()) {
+                RestoreVolume.reopen(context, gate, revived, location.newest().orElseThrow());
+            }
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Takes a declared volume out of use on a host that stays, in two steps. The first stops its tasks and records that the data is given
+ * up, so that an interrupted removal is not taken for a loss. The second makes the data an {@link OldCopy}.
+ *
+ * @param blockRemoved whether only the volume's block is gone, so that declaring the volume again undoes this
+ */
+public record RetireVolume(Address address, Address host, String name, boolean rename, boolean blockRemoved)
+        implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return rename
+                ? "Keep volume " + name + " on " + host.label() + " as an old copy"
+                : "Release volume " + name + " on " + host.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsUsers(address), new Effect.RetiresData(address));
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (!rename) {
+            return RemoveLocalVolume.release(context, name);
+        }
+        Optional<VolumeCopy> copy = RemoveLocalVolume.stopUsing(context, address, name, host);
+        if (copy.isPresent()) {
+            try {
+                copy.get().giveUp(context, blockRemoved);
+            } catch (RemoteException failure) {
+                throw String.valueOf(failure.getMessage())
+                                .toLowerCase(Locale.ROOT)
+                                .contains("no space left")
+                        ? failure.advising(NextStep.manual(
+                                "Free some space on " + host.label() + ", or add -erase-volumes to keep no old copy."))
+                        : failure;
+            }
+        }
+        return Entries.NONE;
+    }
+}
