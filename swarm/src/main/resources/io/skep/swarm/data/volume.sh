@@ -345,7 +345,7 @@ revive) # OLD-COPY GENERATION SERIES. The marker comes first, because the second
     keep "$name" ;;
 rename_old) # OLD-COPY, which becomes a volume that skep has not taken over yet
     begin; require_idle "$1"
-    [ -z "$(generation "$volume")$(users)" ] && ! has_data || die 'this host already has a volume of that name'
+    if [ -n "$(generation "$volume")$(users)" ] || has_data; then die 'this host already has a volume of that name'; fi
     rm -f "$root/$1/skep-copy"
     rename "$1" "$name"
     rm -f "$volume/skep-removed" "$volume/skep-series" ;;

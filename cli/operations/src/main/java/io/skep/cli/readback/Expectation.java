@@ -18,6 +18,7 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,6 +104,14 @@ final class Expectation {
                         || effects().has(volume, Effect.RetiresData.class)
                         || impact.volumes().stream()
                                 .anyMatch(moved -> moved.address().equals(volume.toString())));
+    }
+
+    /** Returns whether a declared volume of this name was on a host before the apply. */
+    boolean wasHeldBy(String name, Address host) {
+        return Optional.ofNullable(volumes.get(name))
+                .flatMap(volume -> LocalVolumeSpec.ifLocal(index.before(volume)))
+                .filter(before -> before.hostAddress().equals(host))
+                .isPresent();
     }
 
     /** Returns whether a step is there to bring back or to erase the old copy of this name. */

@@ -58,6 +58,7 @@ final class HostComparison {
             before.contents().allVolumes().stream()
                     .filter(name -> !after.contents().allVolumes().contains(name))
                     .filter(name -> !TRANSIENT_VOLUME.matcher(name).matches() && !expected.worksOnOldCopy(name))
+                    .filter(name -> !wasRenamedEarlier(name))
                     .forEach(name -> findings.add(removedVolume(name)));
         }
         return findings;
@@ -123,6 +124,13 @@ final class HostComparison {
 
     private RunFinding container(OwnersContainer container, Verdict verdict, Happening event, String predicate) {
         return finding(verdict, Thing.CONTAINER, container.name(), event, "container", predicate);
+    }
+
+    /** While a stopped container refers to a volume that has become an old copy, the engine lists its former name until it restarts. */
+    private boolean wasRenamedEarlier(String name) {
+        return engineWentDown()
+                && !expected.wasHeldBy(name, host)
+                && before.contents().allVolumes().stream().anyMatch(copy -> copy.startsWith(name + ".old-"));
     }
 
     private RunFinding removedVolume(String name) {

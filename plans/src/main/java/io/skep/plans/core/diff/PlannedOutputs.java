@@ -63,7 +63,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
             outputs.putAll(inputs.state().outputs());
             outputs.keySet()
                     .removeIf(name -> resourcesBehind(topology.outputs().getOrDefault(name, Value.NOTHING))
-                            .anyMatch(selected::containsKey));
+                            .anyMatch(address -> selected.containsKey(address)));
         }
         return outputs;
     }
