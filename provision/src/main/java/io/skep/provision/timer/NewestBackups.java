@@ -13,7 +13,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** Reads when the volumes that a plan takes away were last backed up. The hosts' records tell, so no credentials are needed. */
+/** Reads when the volumes that a plan takes away were last backed up. The credentials are those on their hosts. */
 public final class NewestBackups implements PlanCheck {
 
     private static final String KEY = "newest_backups";
@@ -45,7 +47,7 @@ public final class NewestBackups implements PlanCheck {
 
     private record Forecasts(List<NewestBackup> newestBackups) {}
 
-    /** Returns what a plan has found out about a volume. There is nothing if it has no backups, or its host was not read. */
+    /** Returns what a plan has found out about a volume. There is nothing if it has no backups, or its repository was not read. */
     public static Optional<NewestBackup> fromStored(Entries forecasts, Address volume) {
         return READER.read(forecasts).newestBackups().stream()
                 .filter(backup -> backup.address().equals(volume.toString()))
@@ -86,11 +88,11 @@ public final class NewestBackups implements PlanCheck {
         Entries entry =
                 Entries.NONE.with("address", Values.text(volume.toString())).with("repository_host", server);
         try {
-            Optional<Instant> time = BackupRecord.read(
-                            context,
-                            OnHostType.hostOf(backup, timer.values()),
-                            BackupSpec.of(timer.values()).volume())
-                    .lastGood();
+            Optional<Instant> time = BackupRepository.on(
+                            context, BackupSpec.of(timer.values()), OnHostType.hostOf(backup, timer.values()))
+                    .snapshots(context)
+                    .flatMap(listing -> Snapshot.newestGood(listing.own()))
+                    .map(Snapshot::time);
             return Optional.of(time.map(taken -> entry.with("time", Values.text(taken.toString()))
                             .with("age", Values.text(ageOf(taken, context.now()))))
                     .orElse(entry));

@@ -289,10 +289,17 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                     new RemoveLocalVolume(volume, host, before.name(), false),
                     new RemoveLocalVolume(volume, host, before.name(), true));
         }
-        boolean blockRemoved = context.change(volume) instanceof Change.Delete && !VolumeRoutes.leaves(context, host);
+        OldCopy.Cause cause = causeOfRemoval(context, volume, host);
         return List.of(
-                new RetireVolume(volume, host, before.name(), false, blockRemoved),
-                new RetireVolume(volume, host, before.name(), true, blockRemoved));
+                new RetireVolume(volume, host, before.name(), false, cause),
+                new RetireVolume(volume, host, before.name(), true, cause));
+    }
+
+    private static OldCopy.Cause causeOfRemoval(PlanContext context, Address volume, Address host) {
+        if (context.change(volume) instanceof Change.Replace) {
+            return OldCopy.Cause.OTHER;
+        }
+        return VolumeRoutes.leaves(context, host) ? OldCopy.Cause.DESTROYED : OldCopy.Cause.REMOVED;
     }
 
     static boolean losesMachine(PlanContext context, Address host) {

@@ -35,13 +35,22 @@ final class EarlierData {
                 && !context.isReplacementRequested(volume);
     }
 
-    /** Returns the old copy that a new volume gets back: its block was removed and is added again, and no snapshot is newer. */
+    /**
+     * Returns the old copy that a new volume gets back, if no snapshot is newer. That is the copy of a block that was removed and is added
+     * again. After a destroy, a volume without snapshots starts empty, and any other takes its copy instead of an older snapshot.
+     */
     static Optional<OldCopy> returningCopy(PlanContext context, Address volume) {
         return context.spec(volume)
                 .flatMap(LocalVolumeSpec::ifLocal)
                 .filter(spec -> isNew(context, volume) && !VolumeRoutes.leaves(context, spec.hostAddress()))
                 .flatMap(spec -> newestCopy(context, volume, spec)
-                        .filter(copy -> copy.removed() && copy.host().equals(spec.hostAddress())));
+                        .filter(copy -> copy.host().equals(spec.hostAddress())))
+                .filter(copy -> switch (copy.cause()) {
+                    case REMOVED -> true;
+                    case DESTROYED ->
+                        VolumeSurvey.of(context).newestSnapshot(volume).isPresent();
+                    case OTHER -> false;
+                });
     }
 
     /** Returns a volume's newest old copy on any host, unless its newest good snapshot is later. */
@@ -74,8 +83,6 @@ final class EarlierData {
         VolumeSurvey survey = VolumeSurvey.of(context);
         List<Diagnostic> found = new ArrayList<>();
         newestCopy(context, volume, spec)
-                .filter(_ -> !restored
-                        || !survey.newestSnapshot(volume).map(Snapshot::manual).orElse(false))
                 .ifPresent(copy -> found.add(Diagnostic.warning(
                                 "Old copy is not used",
                                 context.describe(volume) + (restored ? " is restored from a snapshot" : " starts empty")

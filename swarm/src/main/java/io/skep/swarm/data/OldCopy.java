@@ -1,5 +1,6 @@
 package io.skep.swarm.data;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -10,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -17,13 +19,30 @@ import java.util.Optional;
  * removed.
  *
  * @param bytes 0 unless it was measured
- * @param removed whether the volume's block was removed, and the host has had no volume of that name since
  */
-public record OldCopy(String name, Address host, long bytes, boolean removed) {
+public record OldCopy(String name, Address host, long bytes, Cause cause) {
+
+    /** Why the data is out of use. It becomes {@link #OTHER} once the host has a volume of that name again. */
+    public enum Cause {
+        /** The volume's block was removed. */
+        @JsonProperty("removed")
+        REMOVED,
+        /** The volume was destroyed together with its host, a server that stays. */
+        @JsonProperty("destroyed")
+        DESTROYED,
+        /** The volume has other data now, or is on another host. */
+        @JsonProperty("other")
+        OTHER;
+
+        /** Returns the word that the host records. */
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Orders copies by their time. */
     public static final Comparator<OldCopy> BY_TIME =
-            Comparator.comparing((OldCopy copy) -> copy.stamp().length()).thenComparing(OldCopy::stamp);
+            Comparator.comparingInt((OldCopy copy) -> copy.stamp().length()).thenComparing(OldCopy::stamp);
 
     private static final String INFIX = ".old-";
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
@@ -37,7 +56,8 @@ public record OldCopy(String name, Address host, long bytes, boolean removed) {
     static List<OldCopy> in(Address host, VolumeCopy.Answer answer) {
         return answer.all("copy").stream()
                 .map(line -> line.split(" ", 3))
-                .map(words -> new OldCopy(words[0], host, Long.parseLong(words[1]), words[2].equals("removed")))
+                .map(words -> new OldCopy(
+                        words[0], host, Long.parseLong(words[1]), Cause.valueOf(words[2].toUpperCase(Locale.ROOT))))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -62,6 +63,7 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
                 .toList();
         for (VolumeCopy each : inUse) {
             gate.requireNoOtherUsers(each, each.readUsers(context));
+            requireRoom(context, each);
         }
         try {
             gate.close(inUse);
@@ -71,6 +73,17 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
                 RestoreVolume.reopen(context, gate, revived, location.newest().orElseThrow());
             }
             throw failure;
+        }
+    }
+
+    private static void requireRoom(ApplyContext context, VolumeCopy copy)
+            throws RemoteException, InterruptedException {
+        if (copy.run(context, "room").has("full")) {
+            throw new RemoteException(
+                            "the disk of " + copy.root() + " on " + copy.host().label()
+                                    + " is full, so the services were not stopped: they could not start again",
+                            false)
+                    .advising(NextStep.manual("Free some space there, as by erasing another old copy."));
         }
     }
 }

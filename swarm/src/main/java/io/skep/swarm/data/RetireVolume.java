@@ -15,10 +15,8 @@ import java.util.Optional;
 /**
  * Takes a declared volume out of use on a host that stays, in two steps. The first stops its tasks and records that the data is given
  * up, so that an interrupted removal is not taken for a loss. The second makes the data an {@link OldCopy}.
- *
- * @param blockRemoved whether only the volume's block is gone, so that declaring the volume again undoes this
  */
-public record RetireVolume(Address address, Address host, String name, boolean rename, boolean blockRemoved)
+public record RetireVolume(Address address, Address host, String name, boolean rename, OldCopy.Cause cause)
         implements Step {
 
     @Override
@@ -46,7 +44,7 @@ public record RetireVolume(Address address, Address host, String name, boolean r
         Optional<VolumeCopy> copy = RemoveLocalVolume.stopUsing(context, address, name, host);
         if (copy.isPresent()) {
             try {
-                copy.get().giveUp(context, blockRemoved);
+                copy.get().giveUp(context, cause);
             } catch (RemoteException failure) {
                 throw String.valueOf(failure.getMessage())
                                 .toLowerCase(Locale.ROOT)

@@ -88,12 +88,15 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                             .ifPresent(_ -> files.write(removedFile(old), Optional.empty())));
         }
         switch (action) {
+            case "room" -> {
+                return files.isFull() ? "=full \n" : "";
+            }
             case "copies" -> {
                 return describeOldCopies("");
             }
             case "give_up" -> {
                 files.write(incoming, Optional.empty());
-                return giveUp(name, arguments.getFirst().equals("removed"));
+                return giveUp(name, arguments.getFirst());
             }
             case "revive" -> {
                 String old = retire(name);
@@ -175,17 +178,15 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return oldCopies(prefix).stream()
                 .map(old -> "=copy " + old + " "
                         + files.read(dataFile(old)).orElse("").length()
-                        + (files.read(removedFile(old)).isPresent() ? " removed\n" : " other\n"))
+                        + " " + files.read(removedFile(old)).orElse("other") + "\n")
                 .collect(Collectors.joining());
     }
 
-    private String giveUp(String name, boolean blockRemoved) {
+    private String giveUp(String name, String cause) {
         if (files.read(marker(name)).isEmpty()) {
             return "";
         }
-        if (blockRemoved) {
-            files.write(removedFile(nextOldCopy(name)), Optional.of(""));
-        }
+        files.write(removedFile(nextOldCopy(name)), Optional.of(cause));
         return retire(name);
     }
 

@@ -138,10 +138,10 @@ public record VolumeCopy(Address host, String root, String name) {
         run(context, "retire");
     }
 
-    /** Like {@link #retire}, for the only copy. If {@code blockRemoved} is set, a plan that declares the volume again brings it back. */
+    /** Like {@link #retire}, for the only copy. The cause tells a later plan whether to bring it back. */
     @RequiresEffect(Effect.RetiresData.class)
-    void giveUp(ApplyContext context, boolean blockRemoved) throws RemoteException, InterruptedException {
-        run(context, "give_up", blockRemoved ? "removed" : "other");
+    void giveUp(ApplyContext context, OldCopy.Cause cause) throws RemoteException, InterruptedException {
+        run(context, "give_up", cause.word());
     }
 
     @RequiresEffect(Effect.ErasesData.class)

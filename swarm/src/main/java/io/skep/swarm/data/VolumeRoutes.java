@@ -93,9 +93,15 @@ final class VolumeRoutes {
     static boolean isLost(PlanContext context, Address volume) {
         return LocalVolumeSpec.before(context, volume)
                 .filter(before -> before.status() == Status.LOST
-                        || (before.status() == Status.UNREACHABLE
-                                && context.change(before.hostAddress()) instanceof Change.Forget))
+                        || (before.status() == Status.UNREACHABLE && isGivenUp(context, before.hostAddress())))
                 .isPresent();
+    }
+
+    /** The driver of a {@code generic} server cannot tell that it is dead, so only its engine is forgotten as unreachable. */
+    private static boolean isGivenUp(PlanContext context, Address host) {
+        return context.change(host) instanceof Change.Forget
+                || (context.change(host.engine()) instanceof Change.Forget
+                        && !DeclaredVolumeType.losesMachine(context, host));
     }
 
     /** Returns whether the plan keeps a volume's data, and has steps for it. */

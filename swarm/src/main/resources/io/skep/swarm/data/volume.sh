@@ -5,7 +5,8 @@
 # A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
 # The link skep-series names the series of the data's snapshots. It changes when the data is created or restored.
-# An old copy has the link skep-removed if the volume's block was removed, until the host has a volume of that name again.
+# The old copy of a volume that was removed or destroyed has the link skep-removed, which says which, until the host has a volume of
+# that name again.
 set -euf
 IFS='
 '
@@ -94,7 +95,7 @@ retire() {
 }
 
 old_copies() { find "$root" -maxdepth 1 -name "$1.old-[0-9]*-[0-9]*" 2> /dev/null | sort; } # PATTERN
-say_copy() { say copy "${1##*/} $2 $([ -L "$1/skep-removed" ] && echo removed || echo other)"; } # DIRECTORY BYTES
+say_copy() { say copy "${1##*/} $2 $(readlink "$1/skep-removed" || echo other)"; } # DIRECTORY BYTES
 forget_removals() { for each in $(old_copies "$name"); do rm -f "$each/skep-removed"; done; }
 
 require_idle() { # OLD-COPY
@@ -246,8 +247,10 @@ copies) # of every volume
 mark) # GENERATION, and SERIES unless the copy is marked already
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
-    [ -n "$(generation "$volume")" ] || ln -sfn "$2" "$volume/skep-series"
+    # The data of a removed volume returns with its series, and so with its snapshots.
+    [ -n "$(generation "$volume")" ] || [ -L "$volume/skep-removed" ] || ln -sfn "$2" "$volume/skep-series"
     mark "$volume" "$1"
+    rm -f "$volume/skep-removed"
     forget_removals
     keep "$name" ;;
 anonymous)
@@ -325,13 +328,16 @@ written)
     if [ ! -e "$run/committed" ] || [ -n "$(newer "$run/committed" | head -n 1)" ]; then say written; fi ;;
 close) begin; discard; close ;;
 retire) begin; release "$name"; retire ;;
-give_up) # "removed" if the volume's block is gone. A volume without files leaves no old copy.
+give_up) # removed, destroyed or other. A volume without files leaves no old copy.
     begin; discard; close
     [ -n "$(generation "$volume")" ] || exit 0
     has_data || { mark "$volume" 0; settle; exit; }
     release "$name"
     retire
-    [ "$1" != removed ] || ln -sfn "$1" "$root/$old/skep-removed" ;;
+    [ "$1" = other ] || ln -sfn "$1" "$root/$old/skep-removed" ;;
+room) # for a new task. One that runs on a full disk may still serve. Only a write tells what root may use.
+    head -c 4194304 /dev/urandom > "$root/skep-room-$name" 2> /dev/null || say full
+    rm -f "$root/skep-room-$name" ;;
 idle) require_idle "$1" ;; # OLD-COPY
 revive) # OLD-COPY GENERATION SERIES. The marker comes first, because the second volume is discarded unless it has one.
     begin; discard; require_idle "$1"
@@ -347,8 +353,7 @@ rename_old) # OLD-COPY, which becomes a volume that skep has not taken over yet
     begin; require_idle "$1"
     if [ -n "$(generation "$volume")$(users)" ] || has_data; then die 'this host already has a volume of that name'; fi
     rm -f "$root/$1/skep-copy"
-    rename "$1" "$name"
-    rm -f "$volume/skep-removed" "$volume/skep-series" ;;
+    rename "$1" "$name" ;;
 erase_old) require_idle "$1"; docker volume rm "$1" > /dev/null ;; # OLD-COPY
 erase)
     begin; discard; close

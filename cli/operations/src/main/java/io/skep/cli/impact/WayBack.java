@@ -21,7 +21,7 @@ import java.util.SortedSet;
  * @param oldCopy whether the host keeps the data as an old copy
  * @param lastBackup whether the plan backs the volume up first
  * @param hasBackups whether the volume has had a {@code backup} block
- * @param newest what its host has recorded about its last good backup; empty if that was not read
+ * @param newest its newest good snapshot; empty if that was not read
  * @param repositoryOnMachine whether the repository is a directory of the machine that the plan deletes
  */
 public record WayBack(

@@ -31,8 +31,9 @@ class DatabaseOnVolumeTest {
     private static final String NETWORK = "10.213.42.";
     private static final List<String> HOSTS = List.of("alpha", "bravo", "charlie");
     private static final String DATA = "/var/lib/docker/volumes/db/_data";
+    private static final String S3_KEY = "staple-4711";
     private static final Map<String, String> SECRETS =
-            Map.of("SKEP_VAR_password", "correct 'horse' battery", "SKEP_VAR_s3_key", "staple-4711");
+            Map.of("SKEP_VAR_password", "correct 'horse' battery", "SKEP_VAR_s3_key", S3_KEY);
 
     private static final String TOPOLOGY = """
             skep { name = "database" }
@@ -259,7 +260,7 @@ class DatabaseOnVolumeTest {
     @Test
     @Order(5)
     void one_apply_restores_the_database_after_its_host_is_deleted() throws Exception {
-        Process server = BackupStorage.start(root, NETWORK + "1", SECRETS.get("SKEP_VAR_s3_key"));
+        Process server = BackupStorage.start(root, NETWORK + "1", S3_KEY);
         try {
             example.edit("# backup", BACKUP);
             String output = apply(0);

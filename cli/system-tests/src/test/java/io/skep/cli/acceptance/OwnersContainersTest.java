@@ -20,20 +20,6 @@ class OwnersContainersTest {
             timeout 120 sh -c 'until systemctl start docker; do sleep 1; done'
             tar -chf - /bin/sleep $(ldd /bin/sleep | grep -o '/[^ ]*') | docker import -c 'CMD ["/bin/sleep", "3000"]' - nap
             """;
-    private static final String SWARM = """
-            skep { name = "owners-swarm" }
-            host "a" {
-              driver "lab" { with_engine = true }
-              engine {}
-              swarm { role = "manager" }
-            }
-            host "b" {
-              driver "lab" { with_engine = true }
-              engine { %s }
-              swarm { role = "worker" }
-            }
-            swarm {}
-            """;
     private static final String SERVER = """
             skep { name = "owners-server" }
             host "a" {
@@ -69,7 +55,20 @@ class OwnersContainersTest {
 
     @Test
     void the_containers_of_a_node_run_again_after_a_killed_restart_a_reboot_and_a_backup() throws Exception {
-        example = Example.fromText(SWARM.formatted(""), "owners-swarm", root);
+        example = Example.fromText("""
+            skep { name = "owners-swarm" }
+            host "a" {
+              driver "lab" { with_engine = true }
+              engine {}
+              swarm { role = "manager" }
+            }
+            host "b" {
+              driver "lab" { with_engine = true }
+              engine { %s }
+              swarm { role = "worker" }
+            }
+            swarm {}
+            """.formatted(""), "owners-swarm", root);
         Skep skep = example.skep(Map.of("SKEP_STATE_PASSPHRASE", "only-for-this-test-backup"));
         skep.succeed("apply", "-auto-approve");
         on(

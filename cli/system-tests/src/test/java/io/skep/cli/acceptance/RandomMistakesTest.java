@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,12 +92,19 @@ class RandomMistakesTest {
     private Skep skep;
     private Lab lab;
 
-    @Test
-    void the_documented_way_back_returns_every_row(@TempDir Path root) throws Exception {
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void writeTopology() throws Exception {
         example = Example.fromText(HOST, "random-mistakes", root);
         skep = example.skep(Map.of("SKEP_VAR_password", PASSWORD));
         lab = example.lab();
         host = example.text();
+    }
+
+    @Test
+    void the_documented_way_back_returns_every_row() throws Exception {
         List<Mistake> made = new ArrayList<>();
         Optional<Process> storage = Optional.empty();
         try {
@@ -140,6 +148,7 @@ class RandomMistakesTest {
             case BLOCK_REMOVED -> {
                 assertThat(apply("")).contains("an old copy on a", "is now the old copy db.old-");
                 apply(LEDGER);
+                assertThat(skep.succeed("volume", "list")).doesNotContain("none yet");
             }
             case LABEL_RENAMED -> {
                 String renamed =

@@ -120,6 +120,16 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
+    void no_service_is_stopped_for_an_old_copy_while_the_disk_is_full() {
+        run(0, "apply -replace=volume.db -auto-approve");
+        world.fillDisk("b", true);
+
+        assertThat(run(6, "volume restore db -copy=db.old-1 -auto-approve"))
+                .contains("is full, so the services were not stopped");
+        assertThat(calls).noneMatch(call -> call.contains("skep-volume revive"));
+    }
+
+    @Test
     void an_old_copy_on_another_host_is_moved_to_the_volume() throws IOException {
         apply(PLAIN.replace("host = host.b", "host = host.a"));
         world.write("a", SimulatedVolumes.dataFile("db"), "later");
@@ -184,10 +194,9 @@ class WayBackTest extends FleetFixture {
     @Test
     void destroy_makes_a_last_backup_after_the_service_and_before_all_else() throws IOException {
         apply(BACKED_UP);
-        world.write(
-                "b",
-                "/var/lib/skep/timers/volume-db.backup/good",
-                Long.toString(clock.now().getEpochSecond() - 18_000));
+        writeSnapshots(snapshot(1, "shop", "db")
+                .replace(
+                        "2020-01-01T00:00:00Z", clock.now().minusSeconds(18_000).toString()));
 
         failing = "now last";
         assertThat(run(6, "destroy -auto-approve"))
