@@ -277,14 +277,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
         LocalVolumeSpec before = LocalVolumeSpec.of(delete.before());
         Address host = before.hostAddress();
-        boolean goesWithMachine =
-                (context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace)
-                        ? losesMachine(context, host)
-                        : VolumeRoutes.isLost(context, delete.address());
         Address volume = delete.address();
-        if (goesWithMachine) {
+        if (losesMachine(context, host) || VolumeRoutes.isLost(context, volume)) {
             return List.of(new RemoveLocalVolume(volume, host, before.name(), false));
-        } else if (context.erasesVolumes() || VolumeRoutes.isLost(context, volume)) {
+        } else if (context.erasesVolumes()) {
             return List.of(
                     new RemoveLocalVolume(volume, host, before.name(), false),
                     new RemoveLocalVolume(volume, host, before.name(), true));

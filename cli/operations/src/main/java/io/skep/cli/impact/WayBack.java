@@ -44,23 +44,20 @@ public record WayBack(
         return leaving.stream()
                 .filter(address -> address.is(Kinds.VOLUME))
                 .flatMap(volume ->
-                        LocalVolumeSpec.ifLocal(index.before(volume))
-                                .map(before -> of(index, volume, before.hostAddress()))
-                                .stream())
+                        LocalVolumeSpec.ifLocal(index.before(volume)).map(before -> of(index, volume, before)).stream())
                 .toList();
     }
 
-    private static WayBack of(PlanIndex index, Address volume, Address host) {
+    private static WayBack of(PlanIndex index, Address volume, LocalVolumeSpec before) {
+        Address host = before.hostAddress();
         PlanEffects effects = index.effects();
         Address backup = volume.as(Kinds.BACKUP);
         Optional<NewestBackup> newest =
                 NewestBackups.fromStored(index.plan().metadata().forecasts(), volume);
-        boolean hasBackups = newest.isPresent()
-
-                // The timer of a host that is gone is planned as a new one.
-                || (index.covers(backup)
-                        && (!(index.change(backup) instanceof Change.Create)
-                                || index.change(host) instanceof Change.Create));
+        // The timer of a host that is gone or does not respond is planned as a new one.
+        boolean timerMayExist =
+                !(index.change(backup) instanceof Change.Create) || before.status() != LocalVolumeSpec.Status.ACTIVE;
+        boolean hasBackups = newest.isPresent() || (index.covers(backup) && timerMayExist);
         boolean isDirectory = Values.revealed(index.before(backup).get("repository")) instanceof Value.Text(String path)
                 && path.startsWith("/");
         return new WayBack(

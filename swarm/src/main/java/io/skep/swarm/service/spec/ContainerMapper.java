@@ -37,7 +37,12 @@ final class ContainerMapper {
         }
         if (spec.entries().containsKey("env")) {
             List<String> lines = new ArrayList<>();
-            service.env().require().forEach((name, text) -> lines.add(name + "=" + text));
+            // A name without "=" is read as an empty value, and stays as it is.
+            List<String> former = ObservedValues.texts(container.path("Env"));
+            service.env()
+                    .require()
+                    .forEach((name, text) ->
+                            lines.add(text.isEmpty() && former.contains(name) ? name : name + "=" + text));
             DocumentWriter.putList(container, "Env", lines);
         }
         writeMounts(container, spec);

@@ -65,6 +65,7 @@ public final class ServiceDocument {
         current.put("Name", ObjectNames.dockerName(address));
         OwnerLabels.write(current.withObjectProperty("Labels"), ownership, address, spec);
         ObjectNode task = current.withObjectProperty("TaskTemplate");
+        JsonNode formerTask = task.deepCopy();
         ObjectNode container = task.withObjectProperty("ContainerSpec");
         ContainerMapper.write(container, spec);
         FileMapper.writeCredentialSpec(
@@ -79,6 +80,7 @@ public final class ServiceDocument {
             // The engine refuses a swap limit without a memory limit.
             resources.remove("SwapBytes");
         }
+        UnorderedLists.keepOrder(formerTask, task);
         ForcedUpdates.write(current, spec);
         writeRollout(current, spec, "update", "UpdateConfig");
         writeRollout(current, spec, "rollback", "RollbackConfig");

@@ -213,6 +213,29 @@ class ServiceDocumentTest {
                 .isEqualTo(Values.text("db-0a"));
     }
 
+    @Test
+    void scaling_leaves_the_order_of_another_tools_lists_so_that_no_task_is_replaced() {
+        Entries spec = REDIS_SPEC
+                .with("env", Values.textEntries(Map.of("A", "1", "B", "2", "BARE", "")))
+                .with("constraints", Values.texts(List.of("node.labels.a==1", "node.role==worker")));
+        ObjectNode live = patch(EngineJson.object(), spec);
+        live.withArray("/TaskTemplate/ContainerSpec/Env")
+                .removeAll()
+                .add("BARE")
+                .add("B=2")
+                .add("A=1");
+        live.withArray("/TaskTemplate/Placement/Constraints")
+                .removeAll()
+                .add("node.role==worker")
+                .add("node.labels.a==1");
+
+        ObjectNode scaled = patch(live.deepCopy(), spec.with("replicas", Values.number(9)));
+
+        assertThat(EngineJson.write(scaled.path("TaskTemplate")))
+                .isEqualTo(EngineJson.write(live.path("TaskTemplate")));
+        assertThat(scaled.at("/Mode/Replicated/Replicas").asInt()).isEqualTo(9);
+    }
+
     private static Value blocks(Entries block) {
         return new Value.Items(List.of(block));
     }

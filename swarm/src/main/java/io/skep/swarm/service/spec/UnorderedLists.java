@@ -1,0 +1,50 @@
+package io.skep.swarm.service.spec;
+
+import java.util.Comparator;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The lists of a task whose order means nothing to a plan. The swarm replaces the tasks if that order changes, so an update that only
+ * scales a service must leave the lists as another tool wrote them.
+ */
+final class UnorderedLists {
+
+    private static final List<String> POINTERS = List.of(
+            "/ContainerSpec/Env",
+            "/ContainerSpec/Mounts",
+            "/ContainerSpec/Secrets",
+            "/ContainerSpec/Configs",
+            "/ContainerSpec/Hosts",
+            "/ContainerSpec/Ulimits",
+            "/ContainerSpec/CapabilityAdd",
+            "/ContainerSpec/CapabilityDrop",
+            "/Placement/Constraints",
+            "/Placement/Platforms",
+            "/Resources/Reservations/GenericResources");
+
+    /** A number that was parsed and one that was written may be nodes of different types. */
+    private static final Comparator<JsonNode> BY_TEXT = Comparator.comparing(JsonNode::toString);
+
+    private UnorderedLists() {}
+
+    /** Gives each list of a task's new template the former order, if it has the same elements. */
+    static void keepOrder(JsonNode former, ObjectNode template) {
+        for (String pointer : POINTERS) {
+            if (former.at(pointer) instanceof ArrayNode before
+                    && template.at(pointer) instanceof ArrayNode after
+                    && before.size() == after.size()
+                    && containsAll(before, after)
+                    && containsAll(after, before)) {
+                after.removeAll().addAll(before);
+            }
+        }
+    }
+
+    private static boolean containsAll(ArrayNode list, ArrayNode elements) {
+        return elements.valueStream()
+                .allMatch(element -> list.valueStream().anyMatch(other -> other.equals(BY_TEXT, element)));
+    }
+}
