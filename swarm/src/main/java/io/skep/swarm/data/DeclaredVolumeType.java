@@ -285,7 +285,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                     new RemoveLocalVolume(volume, host, before.name(), false),
                     new RemoveLocalVolume(volume, host, before.name(), true));
         }
-        OldCopy.Cause cause = causeOfRemoval(context, volume, host);
+        String cause = causeOfRemoval(context, volume, host).word();
         return List.of(
                 new RetireVolume(volume, host, before.name(), false, cause),
                 new RetireVolume(volume, host, before.name(), true, cause));

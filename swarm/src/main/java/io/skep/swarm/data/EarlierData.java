@@ -79,17 +79,9 @@ final class EarlierData {
                     .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
                             + "."));
         }
-        boolean restored = DeclaredVolumeType.isRestored(context, volume);
         VolumeSurvey survey = VolumeSurvey.of(context);
         List<Diagnostic> found = new ArrayList<>();
-        newestCopy(context, volume, spec)
-                .ifPresent(copy -> found.add(Diagnostic.warning(
-                                "Old copy is not used",
-                                context.describe(volume) + (restored ? " is restored from a snapshot" : " starts empty")
-                                        + ", although " + copy.host().label() + " has " + (restored ? "a later" : "an")
-                                        + " old copy of it, " + copy.name() + ".")
-                        .withHint(
-                                "To use that data, run `" + copy.restoreCommand(spec.name()) + "` after this apply.")));
+        describeUnusedCopy(context, volume, spec).ifPresent(found::add);
         if (!survey.hasSnapshots(volume)) {
             describeOtherNames(
                             spec.name(),
@@ -99,6 +91,20 @@ final class EarlierData {
                             found.add(Diagnostic.warning("Repository has snapshots under another name", text + ".")));
         }
         return found;
+    }
+
+    /** Names an old copy that is later than what a new or lost volume starts with. */
+    static Optional<Diagnostic> describeUnusedCopy(PlanContext context, Address volume, LocalVolumeSpec spec) {
+        boolean restored = DeclaredVolumeType.isRestored(context, volume);
+        String start = restored ? " is restored from a snapshot" : " starts empty";
+        return newestCopy(context, volume, spec)
+                .map(copy -> Diagnostic.warning(
+                                "Old copy is not used",
+                                context.describe(volume) + start + ", although "
+                                        + copy.host().label() + " has " + (restored ? "a later" : "an")
+                                        + " old copy of it, " + copy.name() + ".")
+                        .withHint(
+                                "To use that data, run `" + copy.restoreCommand(spec.name()) + "` after this apply."));
     }
 
     /** Returns the names of the declared volumes, before and after a plan. */

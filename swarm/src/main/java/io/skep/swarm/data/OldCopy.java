@@ -1,6 +1,5 @@
 package io.skep.swarm.data;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -25,13 +24,10 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
     /** Why the data is out of use. It becomes {@link #OTHER} once the host has a volume of that name again. */
     public enum Cause {
         /** The volume's block was removed. */
-        @JsonProperty("removed")
         REMOVED,
         /** The volume was destroyed together with its host, a server that stays. */
-        @JsonProperty("destroyed")
         DESTROYED,
         /** The volume has other data now, or is on another host. */
-        @JsonProperty("other")
         OTHER;
 
         /** Returns the word that the host records. */

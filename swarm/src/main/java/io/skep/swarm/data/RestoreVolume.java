@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupRepository;
@@ -126,11 +127,22 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         }
         gate.label(Optional.of(host), List.of(copy.name()));
         VolumeMove.retire(context, location, host);
-        gate.await(
-                gate.services().stream()
-                        .filter(service -> !unawaited().contains(service.name()))
-                        .toList(),
-                host);
+        try {
+            gate.await(
+                    gate.services().stream()
+                            .filter(service -> !unawaited().contains(service.name()))
+                            .toList(),
+                    host);
+        } catch (ConvergenceException failure) {
+            throw new ConvergenceException(
+                            "snapshot " + restored.id() + " is in place, but " + failure.getMessage(),
+                            failure.outcome(),
+                            failure.output())
+                    .advising(failure.nextSteps())
+                    .advising(
+                            NextStep.manual(
+                                    "The restore need not be repeated. `skep volume list` shows the old copy with any former data."));
+        }
     }
 
     private List<String> unawaited() {

@@ -15,9 +15,10 @@ import java.util.Optional;
 /**
  * Takes a declared volume out of use on a host that stays, in two steps. The first stops its tasks and records that the data is given
  * up, so that an interrupted removal is not taken for a loss. The second makes the data an {@link OldCopy}.
+ *
+ * @param cause the word for an {@link OldCopy.Cause}
  */
-public record RetireVolume(Address address, Address host, String name, boolean rename, OldCopy.Cause cause)
-        implements Step {
+public record RetireVolume(Address address, Address host, String name, boolean rename, String cause) implements Step {
 
     @Override
     public Address target() {

@@ -142,6 +142,7 @@ public final class VolumeChecks implements PlanCheck {
         } else if (VolumeRoutes.isLost(context, volume)) {
             if (changes) {
                 found.add(RestoreDiagnostics.ofLostVolume(context, volume));
+                EarlierData.describeUnusedCopy(context, volume, after).ifPresent(found::add);
             }
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && before.status() == Status.UNREACHABLE) {
             found.add(error(

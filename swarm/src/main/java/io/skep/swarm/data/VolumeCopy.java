@@ -140,8 +140,8 @@ public record VolumeCopy(Address host, String root, String name) {
 
     /** Like {@link #retire}, for the only copy. The cause tells a later plan whether to bring it back. */
     @RequiresEffect(Effect.RetiresData.class)
-    void giveUp(ApplyContext context, OldCopy.Cause cause) throws RemoteException, InterruptedException {
-        run(context, "give_up", cause.word());
+    void giveUp(ApplyContext context, String cause) throws RemoteException, InterruptedException {
+        run(context, "give_up", cause);
     }
 
     @RequiresEffect(Effect.ErasesData.class)

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Stops a change of a mount's volume driver or options that would have no effect. An engine uses those only to create a volume, and
+ * Warns of a change of a mount's volume driver or options that would have no effect. An engine uses those only to create a volume, and
  * gives a task the one of that name which it already has.
  */
 public final class IgnoredVolumeOptions implements PlanCheck {
@@ -57,15 +57,11 @@ public final class IgnoredVolumeOptions implements PlanCheck {
         }
     }
 
-    /**
-     * A named volume that a service defines in another way than before.
-     *
-     * @param isEdit whether the service is known to have had it with another definition
-     */
-    private record Redefinition(Address service, String name, Definition next, boolean isEdit) {}
+    /** A named volume that a service defines in another way than before. */
+    private record Redefinition(Address service, String name, Definition next) {}
 
     /** The hosts whose engines have the volume with another definition. */
-    private record Mismatch(Address service, String name, boolean isCertainMistake, List<Address> hosts) {}
+    private record Mismatch(Address service, String name, List<Address> hosts) {}
 
     private record Mismatches(List<Mismatch> all) {}
 
@@ -94,8 +90,6 @@ public final class IgnoredVolumeOptions implements PlanCheck {
                 .map(wanted -> new Mismatch(
                         wanted.service(),
                         wanted.name(),
-                        // Leaving the options out also says to take the volume as it is, as "external" does.
-                        wanted.isEdit() && !wanted.next().equals(Definition.PLAIN),
                         hosts.stream()
                                 .filter(host -> host.contradicts(wanted))
                                 .map(VolumesOfHost::host)
@@ -134,7 +128,7 @@ public final class IgnoredVolumeOptions implements PlanCheck {
                             .flatMap(Definition::of);
                     return Definition.of(mount)
                             .filter(next -> !next.equals(previous.orElse(Definition.PLAIN)))
-                            .map(next -> new Redefinition(service, name, next, previous.isPresent()))
+                            .map(next -> new Redefinition(service, name, next))
                             .stream();
                 })
                 .distinct();
@@ -170,7 +164,7 @@ public final class IgnoredVolumeOptions implements PlanCheck {
         if (hosts.isEmpty()) {
             return Optional.empty();
         }
-        Diagnostic error = Diagnostic.error(
+        Diagnostic warning = Diagnostic.warning(
                         "A volume keeps its old options",
                         context.describe(mismatch.service()) + " mounts the volume \"" + mismatch.name()
                                 + "\", which exists with another driver or other options on "
@@ -179,6 +173,6 @@ public final class IgnoredVolumeOptions implements PlanCheck {
                 .withHint("Give the volume a new name, with \"name\" in a Compose file or \"source\" in a mount block."
                         + " The old volume and its data stay. To keep the name, remove the service, and then the volume with"
                         + " `docker volume rm` on those hosts.");
-        return Optional.of(mismatch.isCertainMistake() ? error : error.asWarning());
+        return Optional.of(warning);
     }
 }

@@ -161,6 +161,16 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
+    void the_restore_of_a_lost_volume_names_a_later_old_copy() throws IOException {
+        apply(BACKED_UP);
+        run(0, "apply -replace=volume.db -auto-approve");
+        writeSnapshots(snapshot(1, "shop", "db"));
+        world.deleteDirectory("b", "/var/lib/docker/volumes/db");
+
+        assertThat(run(0, "plan")).contains("restores snapshot 00000001", "has a later old copy of it, db.old-1");
+    }
+
+    @Test
     void only_an_old_copy_can_be_erased_and_only_with_approval() throws IOException {
         run(0, "apply -replace=volume.db -auto-approve");
         assertThat(run(1, "volume erase db -auto-approve")).contains("no old copy named db. Volume db has db.old-1");
