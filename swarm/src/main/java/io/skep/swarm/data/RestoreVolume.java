@@ -19,6 +19,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,14 +135,14 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                             .toList(),
                     host);
         } catch (ConvergenceException failure) {
+            List<NextStep> steps = new ArrayList<>(failure.nextSteps());
+            steps.add(NextStep.manual(
+                    "The restore need not be repeated. `skep volume list` shows the old copy with any former data."));
             throw new ConvergenceException(
                             "snapshot " + restored.id() + " is in place, but " + failure.getMessage(),
                             failure.outcome(),
                             failure.output())
-                    .advising(failure.nextSteps())
-                    .advising(
-                            NextStep.manual(
-                                    "The restore need not be repeated. `skep volume list` shows the old copy with any former data."));
+                    .advising(steps);
         }
     }
 

@@ -116,11 +116,17 @@ class BindSourcesTest {
     @Test
     void costs_one_command_for_each_node_and_none_without_bind_mounts() throws IOException {
         int none = callsOfPlan(service(""));
-        int one = callsOfPlan(service("", "/a"));
+        int one = callsOfPlan(readOnly(service("", "/a")));
 
-        assertThat(callsOfPlan(service("", "/a", "/b", "/c"))).isEqualTo(one);
+        assertThat(callsOfPlan(readOnly(service("", "/a", "/b", "/c")))).isEqualTo(one);
         // A simulated host counts the connection and the command.
         assertThat(one - none).isEqualTo(2 * 3);
+        // For a mount that the service can write to, each node's containers are listed too.
+        assertThat(callsOfPlan(service("", "/a", "/b", "/c")) - one).isEqualTo(3 * 3);
+    }
+
+    private static String readOnly(String service) {
+        return service.replace("mount {", "mount { read_only = true ");
     }
 
     private int callsOfPlan(String blocks) throws IOException {
