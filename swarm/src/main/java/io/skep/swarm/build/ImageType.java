@@ -32,6 +32,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.context.BuildContext;
 import io.skep.swarm.build.context.FileNames;
+import io.skep.swarm.build.transfer.DockerBuild;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
@@ -51,7 +52,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The {@code image} resource type: an image that skep builds from source. Its tag is a digest of the build's inputs, so
@@ -186,12 +186,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                     .ifPresent(platform -> NodeImagesType.PlannedPlatforms.of(context)
                             .byImage()
                             .put(desired.address(), platform));
-            return new PinnedSpec(
-                    pinned,
-                    Stream.concat(
-                                    source.warning(desired.address(), subject).stream(),
-                                    missingArchives(context, desired, subject).stream())
-                            .toList());
+            List<Diagnostic> diagnostics = new ArrayList<>();
+            source.warning(desired.address(), subject).ifPresent(diagnostics::add);
+            diagnostics.addAll(missingArchives(context, desired, subject));
+            missingBuildKit(context, spec, built, subject).ifPresent(diagnostics::add);
+            return new PinnedSpec(pinned, diagnostics);
         } catch (IOException e) {
             Diagnostic error = Diagnostic.error("Cannot read the build context", subject + ": " + e.getMessage() + ".")
                     .withHint(
@@ -203,6 +202,29 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                     .withHint("Start Docker Engine, or set build_host to build on one of the hosts.");
             return new PinnedSpec(pinned, List.of(warning));
         }
+    }
+
+    /** Refuses a build that the local engine is certain to refuse. A host that builds gets its plugin from the same apply. */
+    private static Optional<Diagnostic> missingBuildKit(
+            ReadContext context, ImageSpec spec, ImageOutputs built, String subject)
+            throws IOException, RemoteException, InterruptedException {
+        Optional<ImageName> name = spec.name(
+                built.preloadDigest(),
+                built.revision(),
+                new SecretDigest(context.ownership().lineage()));
+        boolean isBuilt = name.isPresent() && (name.equals(built.name()) || name.equals(built.previous()));
+        if (isBuilt || !spec.builder().equals(EngineLocation.LOCAL)) {
+            return Optional.empty();
+        }
+        BuildContext files = spec.files(context.directory());
+        Optional<String> feature = spec.buildKitFeature(files);
+        if (feature.isEmpty() || DockerBuild.hasLocalBuildKit()) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.error(
+                        "Cannot build the image",
+                        subject + ": " + DockerBuild.lackOfBuildKit(spec.builder(), files, feature.get()) + ".")
+                .withHint(DockerBuild.howToGetBuildKit(spec.builder())));
     }
 
     /** Only warns, because a hook may create the file. An {@code archive} that the image depends on is trusted to. */

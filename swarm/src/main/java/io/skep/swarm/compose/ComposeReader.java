@@ -234,10 +234,10 @@ public final class ComposeReader {
                     Diagnostic.error(
                                     "Sensitive value not allowed",
                                     variable.path() + ": the sensitive variable " + variable.name()
-                                            + " must be set once, to a literal value alone on its line.",
+                                            + " must be set once, on one line, to a value that uses no other variable.",
                                     location)
                             .withHint(
-                                    "Move a comment to a line of its own. If the value interpolates a password, list that variable instead."));
+                                    "If the value interpolates a password, list that variable instead. To keep a dollar sign or a backslash as it is, put the value in single quotes."));
         }
         return secret;
     }

@@ -18,30 +18,62 @@ import java.util.regex.Pattern;
  */
 record FileVariable(String path, String fileContent, String name, String text) {
 
-    /** Patterns for a literal value: single-quoted, double-quoted and unquoted. */
-    private static final List<String> LITERAL_PATTERNS =
-            List.of("'([^'\\n]*)'", "\"([^\"\\\\$\\n]*)\"", "([^'\"#$\\s](?:[^\\n$#]*[^\\n$#\\s])?)");
+    private static final String LINE_END = "[ \\t\\r]*$";
+    private static final String COMMENT_OR_LINE_END = "(?:[ \\t]+#.*)?" + LINE_END;
+    private static final String SINGLE_QUOTED = "'([^'\\n]*)'";
+
+    /** Each notation captures the value as it is written. The first that gives the parsed value is used. */
+    private static final List<Notation> NOTATIONS = List.of(
+            Notation.literal(SINGLE_QUOTED + LINE_END),
+            Notation.literal("\"([^\"\\\\$\\n]*)\"" + LINE_END),
+            Notation.literal("([^'\"#$\\s](?:[^\\n$#]*[^\\n$#\\s])?)" + LINE_END),
+            Notation.literal(SINGLE_QUOTED + COMMENT_OR_LINE_END),
+            Notation.escaped(
+                    "\"([^\"\\\\\\n]*(?:\\\\.[^\"\\\\\\n]*)*)\"" + COMMENT_OR_LINE_END, "[\\\\]([$\"\\\\])|[$]([$])"),
+            Notation.escaped("([^'\"\\s][^\\n]*?)" + COMMENT_OR_LINE_END, "[$]([$])()"));
+
+    /**
+     * A way to write a value on one line.
+     *
+     * @param escape matches an escape sequence; its two groups together are the character that it stands for
+     */
+    private record Notation(String pattern, Optional<String> escape) {
+        static Notation literal(String pattern) {
+            return new Notation(pattern, Optional.empty());
+        }
+
+        static Notation escaped(String pattern, String escape) {
+            return new Notation(pattern, Optional.of(escape));
+        }
+
+        String unescape(String written) {
+            return escape.map(sequence -> written.replaceAll(sequence, "$1$2")).orElse(written);
+        }
+
+        /** Returns the expression that does what {@link #unescape} does to the value of another expression. */
+        String unescaping(String expression) {
+            return escape.map(sequence ->
+                            "replace(" + expression + ", " + HclLiterals.string("/" + sequence + "/") + ", \"$1$2\")")
+                    .orElse(expression);
+        }
+    }
 
     /**
      * Returns an expression that reads the value from the file again during apply. Returns empty if the value cannot be
      * read from a single line, for example because it interpolates other variables.
      */
     Optional<Source> source() {
-        return LITERAL_PATTERNS.stream()
-                .map(literal -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
-                        + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*"
-                        + literal + "[ \\t\\r]*$")
-                .filter(pattern ->
-                        firstMatch(pattern, fileContent).filter(text::equals).isPresent())
-                .findFirst()
-                .map(pattern -> new Source(
-                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + HclLiterals.string(path)
-                                + "))[0])",
-                        Entries.NONE));
-    }
-
-    private static Optional<String> firstMatch(String pattern, String fileContent) {
-        Matcher matcher = Pattern.compile(pattern).matcher(fileContent);
-        return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+        String assignment = "(?m)^[ \\t]*(?:export[ \\t]+)?"
+                + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*";
+        for (Notation notation : NOTATIONS) {
+            String pattern = assignment + notation.pattern();
+            Matcher line = Pattern.compile(pattern).matcher(fileContent);
+            if (line.find() && notation.unescape(line.group(1)).equals(text)) {
+                String written =
+                        "regex(" + ValuePrinter.quote(pattern) + ", file(" + HclLiterals.string(path) + "))[0]";
+                return Optional.of(new Source("sensitive(" + notation.unescaping(written) + ")", Entries.NONE));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +90,24 @@ class ImageBuildTest {
     void removeHostsAndBase() throws InterruptedException {
         example.lab().removeAll();
         example.lab().docker("image", "rm", "--force", "skep-built-base:1");
+    }
+
+    @Test
+    @Order(0)
+    void a_local_engine_without_buildkit_is_refused_before_a_host_is_created() throws Exception {
+        write("Dockerfile", DOCKERFILE.replace("RUN echo", "RUN --mount=type=cache,target=/cache echo"));
+        Path docker = Files.createDirectory(root.resolve("without-buildx")).resolve("docker");
+        Files.writeString(docker, "#!/bin/sh\n[ \"$1\" != build ] && PATH=${PATH#*:} exec docker \"$@\"\n");
+        Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
+        String path = docker.getParent() + ":" + System.getenv("PATH");
+
+        var result =
+                example.skep(Map.of("PATH", path, "SKEP_VAR_token", "canary")).run("apply", "-auto-approve");
+        write("Dockerfile", DOCKERFILE);
+
+        assertThat(result.text().replaceAll("\\s+", " "))
+                .contains("the local engine has no BuildKit", "RUN --mount (line 3)");
+        assertThat(example.lab().hosts()).isEmpty();
     }
 
     @Test

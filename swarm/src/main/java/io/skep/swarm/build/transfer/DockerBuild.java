@@ -56,10 +56,7 @@ public record DockerBuild(
         boolean buildKit = builder.connect(context).query(HAS_BUILDKIT).isSuccess();
         if (!buildKit && buildKitFeature.isPresent()) {
             throw new UserError(
-                    builder.label() + " has no BuildKit, and Docker's legacy builder cannot build " + files.dockerfile()
-                            + " with " + buildKitFeature.get(),
-                    NextStep.manual("Install Docker's buildx plugin for " + builder.label()
-                            + ", or set build_host to a host whose packages include it, such as one with Debian 13."));
+                    lackOfBuildKit(builder, files, buildKitFeature.get()), NextStep.manual(howToGetBuildKit(builder)));
         }
         try (WorkDirectory directory = WorkDirectory.create(context, builder, "build", image)) {
             Path archive = directory.local().resolve(ARCHIVE);
@@ -88,6 +85,23 @@ public record DockerBuild(
             return new Outcome(
                     buildKit, output, status == 0 ? Optional.empty() : Optional.of(failure(builder, status, output)));
         }
+    }
+
+    /** Returns whether the {@code docker} command of this machine can build with BuildKit. */
+    public static boolean hasLocalBuildKit() throws RemoteException, InterruptedException {
+        return new LocalDocker().query(HAS_BUILDKIT).isSuccess();
+    }
+
+    /** Says that a builder without BuildKit cannot build a Dockerfile that uses one of its features. */
+    public static String lackOfBuildKit(EngineLocation builder, BuildContext files, String feature) {
+        return builder.label() + " has no BuildKit, and Docker's legacy builder cannot build " + files.dockerfile()
+                + " with " + feature;
+    }
+
+    /** Returns the advice for {@link #lackOfBuildKit}. */
+    public static String howToGetBuildKit(EngineLocation builder) {
+        return "Install Docker's buildx plugin for " + builder.label()
+                + ", or set build_host to a host whose packages include it, such as one with Debian 13.";
     }
 
     /**
