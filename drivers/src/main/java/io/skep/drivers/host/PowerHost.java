@@ -46,13 +46,21 @@ public record PowerHost(
         return new PowerHost(address, spec.driver(), spec.name(), spec.settings(), desired);
     }
 
+    /** Returns whether the driver of a host can power it off and on again. */
+    public static boolean canCycle(Address address, Entries storedSpec) {
+        HostSpec spec = HostSpec.of(address, storedSpec);
+        return Drivers.named(spec.driver()) instanceof PowerControl control
+                && control.supportedPowerStates(spec.settings()).containsAll(List.of(Power.OFF, Power.ON));
+    }
+
     private static PowerControl powerControl(String driver, String name) {
         if (Drivers.named(driver) instanceof PowerControl powerControl) {
             return powerControl;
         }
         throw new UserError("skep cannot power host " + name + " off or on: the " + driver
                 + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name
-                + "` before you power it off, and `skep activate " + name + "` after it is back on.");
+                + "` before you power it off, and `skep activate " + name + "` after it is back on."
+                + " To reboot it, run `skep restart " + name + "`.");
     }
 
     @Override

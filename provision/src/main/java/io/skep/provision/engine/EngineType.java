@@ -49,6 +49,7 @@ import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.RebootHost;
 import io.skep.provision.engine.step.RecordContainers;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.engine.step.StartContainers;
@@ -388,6 +389,7 @@ public final class EngineType
                 Map.entry("StartContainers", StartContainers.class),
                 Map.entry("PreloadImages", PreloadImages.class),
                 Map.entry("RestartForSettings", RestartForSettings.class),
+                Map.entry("RebootHost", RebootHost.class),
                 Map.entry("PatchSystem", PatchSystem.class),
                 Map.entry("UninstallEngine", UninstallEngine.class),
                 Map.entry("AdmitUsers", UpdateDockerGroup.class),

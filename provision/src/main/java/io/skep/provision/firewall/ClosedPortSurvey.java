@@ -7,6 +7,7 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.PortListener;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -14,11 +15,13 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads the hosts whose firewall a plan installs or changes, and no others, for the plan's {@link ClosedPorts}. */
 final class ClosedPortSurvey {
@@ -55,13 +58,13 @@ final class ClosedPortSurvey {
         }
         try {
             ReadOnlyConnection connection = context.connectReadOnly(host);
-            CommandResult result = connection.query(Listeners.COMMAND);
+            CommandResult result = connection.query(PortListener.COMMAND);
             FirewallScripts.requireSuccess(result, host, "cannot list the ports in use");
             Set<Long> sshPorts =
                     FirewallStatus.read(connection, host, context.outputs(host)).sshPorts();
             Optional<FirewallSpec> before = rulesInForce(context.observed(host.as(FirewallType.KIND)));
 
-            SortedMap<FirewallPort, String> users = Listeners.parse(result.stdout());
+            SortedMap<FirewallPort, String> users = usersByPort(PortListener.parse(result.stdout()));
             users.keySet().removeIf(port -> DHCP.contains(port) || after.opens(port));
             users.keySet().removeIf(port -> port.protocol().equals("tcp") && sshPorts.contains((long) port.first()));
             before.ifPresent(rules -> users.keySet().removeIf(port -> !rules.opens(port)));
@@ -70,6 +73,23 @@ final class ClosedPortSurvey {
             context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Returns what listens for other machines. A range is split, because a part of it may stay open. */
+    private static SortedMap<FirewallPort, String> usersByPort(List<PortListener> listeners) {
+        SortedMap<FirewallPort, String> users =
+                new TreeMap<>(Comparator.comparingInt(FirewallPort::first).thenComparing(FirewallPort::protocol));
+        // A container takes the place of the proxy that listens for it.
+        for (PortListener listener : listeners) {
+            FirewallPort.parse(listener.ports())
+                    .filter(_ -> !listener.isLoopback())
+                    .ifPresent(range -> {
+                        for (int number = range.first(); number <= range.last(); number++) {
+                            users.put(new FirewallPort(range.protocol(), number, number), listener.user());
+                        }
+                    });
+        }
+        return users;
     }
 
     /** A table that is missing or was edited may let anything through. */

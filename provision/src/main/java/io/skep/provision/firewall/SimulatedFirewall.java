@@ -2,6 +2,7 @@ package io.skep.provision.firewall;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.PortListener;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.SortedMap;
  */
 public record SimulatedFirewall(SortedMap<String, String> files) {
 
-    /** The file with what listens on a simulated host, as {@link Listeners} reads it. Nothing does unless it is written. */
+    /** The file with what listens on a simulated host, as {@link PortListener} reads it. Nothing does unless it is written. */
     public static final String LISTENERS = "/run/listeners";
 
     private static final String CONTROL = FirewallScripts.DIRECTORY + "/control";
@@ -31,7 +32,7 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
                 .orElse("");
         if (line.equals(FirewallStatus.COMMAND.line())) {
             return success(status());
-        } else if (line.equals(Listeners.COMMAND.line())) {
+        } else if (line.equals(PortListener.COMMAND.line())) {
             return success(files.getOrDefault(LISTENERS, ""));
         } else if (line.equals(FirewallScripts.TRY.line())) {
             files.put(TRIAL, input);

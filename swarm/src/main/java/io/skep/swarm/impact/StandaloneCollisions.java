@@ -5,10 +5,15 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.PortListener;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
@@ -26,13 +31,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Warns if a plan begins to use data, a port or a network name that is in use outside the swarm, as when a Compose project moves
- * into it. Swarm knows nothing of a node's standalone containers and local networks. Sharing can be meant, so nothing is refused.
+ * into it. Swarm knows nothing of a node's programs, standalone containers and local networks. Sharing can be meant, so the only
+ * plan that is refused is one with a task that can start on no node.
  */
 public final class StandaloneCollisions implements PlanCheck {
     private static final int MAX_NAMES = 5;
@@ -63,7 +71,14 @@ public final class StandaloneCollisions implements PlanCheck {
         }
     }
 
-    private record Neighbors(Address host, List<Standalone> containers, List<String> networks) {}
+    private record Neighbors(Address host, List<Standalone> containers, List<String> networks, List<PortHolder> ports) {
+        boolean isEmpty() {
+            return containers.isEmpty() && networks.isEmpty() && ports.isEmpty();
+        }
+    }
+
+    /** What the plan makes it necessary to look for. */
+    private record Sought(boolean containers, List<String> networks, Set<String> ports) {}
 
     private record NeighborsByHost(List<Neighbors> hosts) {}
 
@@ -107,21 +122,32 @@ public final class StandaloneCollisions implements PlanCheck {
     @Override
     public Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
             throws InterruptedException {
-        boolean needsContainers =
-                changes.stream().anyMatch(change -> NewUse.of(change).isPresent());
+        List<NewUse> uses =
+                changes.stream().flatMap(change -> NewUse.of(change).stream()).toList();
         List<String> networks = changes.stream()
                 .filter(StandaloneCollisions::createsNetwork)
                 .map(change -> ObjectNames.dockerName(change.address()))
                 .toList();
-        if (!needsContainers && networks.isEmpty()) {
+        if (uses.isEmpty() && networks.isEmpty()) {
             return Optional.empty();
         }
-        List<Address> hosts = HostSurvey.withEngines(context, changes);
-        List<Neighbors> found =
-                FanOut.map(hosts, scope.parallelism(), host -> read(context, host, needsContainers, networks)).stream()
-                        .filter(host ->
-                                !host.containers().isEmpty() || !host.networks().isEmpty())
-                        .toList();
+        Set<String> ports = uses.stream()
+                .flatMap(use -> use.ports().stream())
+                .map(StandaloneCollisions::published)
+                .collect(Collectors.toSet());
+        Sought sought = new Sought(!uses.isEmpty(), networks, ports);
+        Set<Address> withEngines = Set.copyOf(HostSurvey.withEngines(context, changes));
+        SortedSet<Address> hosts = new TreeSet<>(withEngines);
+        if (!ports.isEmpty()) {
+            hosts.addAll(joiningServers(context, changes));
+        }
+        List<Neighbors> found = FanOut.map(
+                        List.copyOf(hosts),
+                        scope.parallelism(),
+                        host -> read(context, host, withEngines.contains(host), sought))
+                .stream()
+                .filter(host -> !host.isEmpty())
+                .toList();
         return found.isEmpty() ? Optional.empty() : Optional.of(new NeighborsByHost(found));
     }
 
@@ -131,28 +157,86 @@ public final class StandaloneCollisions implements PlanCheck {
                 && !NetworkType.isPredefined(change.address());
     }
 
-    private static Neighbors read(ReadContext context, Address host, boolean needsContainers, List<String> newNetworks)
+    /** Returns the running servers that the plan makes nodes. They may have no engine yet. */
+    private static List<Address> joiningServers(ReadContext context, List<Change> changes) {
+        return changes.stream()
+                .filter(change ->
+                        change instanceof Change.Create && change.address().is(Kinds.NODE))
+                .map(change -> change.address().host())
+                .filter(host -> context.observed(host) instanceof Observed.Present
+                        && !context.observed(host).isStopped()
+                        && !(context.observed(host.engine()) instanceof Observed.Unreachable))
+                .toList();
+    }
+
+    private static String published(ServiceSpec.Port port) {
+        return port.published().get() + "/" + port.protocol().get();
+    }
+
+    private static Neighbors read(ReadContext context, Address host, boolean hasEngine, Sought sought)
             throws InterruptedException {
-        List<Standalone> containers = new ArrayList<>();
+        List<JsonNode> running = new ArrayList<>();
         List<String> networks = new ArrayList<>();
         try {
-            EngineReader engine = HostEngines.reader(context, host);
-            if (needsContainers) {
-                engine.list(ApiPath.to("/containers/json")).stream()
-                        .filter(listed -> HostContents.runs(listed) && HostContents.isOwners(context, host, listed))
-                        .forEach(listed -> containers.add(Standalone.of(host, listed)));
-            }
-            if (!newNetworks.isEmpty()) {
-                SwarmNetwork.listLocal(engine).stream()
-                        .map(SwarmNetwork::name)
-                        .filter(newNetworks::contains)
-                        .forEach(networks::add);
+            if (hasEngine) {
+                EngineReader engine = HostEngines.reader(context, host);
+                if (sought.containers()) {
+                    engine.list(ApiPath.to("/containers/json")).stream()
+                            .filter(HostContents::runs)
+                            .forEach(running::add);
+                }
+                if (!sought.networks().isEmpty()) {
+                    SwarmNetwork.listLocal(engine).stream()
+                            .map(SwarmNetwork::name)
+                            .filter(sought.networks()::contains)
+                            .forEach(networks::add);
+                }
             }
         } catch (RemoteException e) {
             context.progress(
                     "warning: the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
         }
-        return new Neighbors(host, containers, networks);
+        List<Standalone> containers = running.stream()
+                .filter(listed -> HostContents.isOwners(context, host, listed))
+                .map(listed -> Standalone.of(host, listed))
+                .toList();
+        List<PortHolder> ports = new ArrayList<>();
+        containers.forEach(container -> container.ports().stream()
+                .filter(sought.ports()::contains)
+                .forEach(port -> ports.add(
+                        new PortHolder(host, port, "container " + container.name(), Optional.empty(), true))));
+        if (!sought.ports().isEmpty()) {
+            // A task on the host's network looks like any other program, and the plan may be about to replace it.
+            boolean mayBeTask = running.stream()
+                    .anyMatch(listed ->
+                            listed.at("/HostConfig/NetworkMode").asString("").equals("host")
+                                    && !HostContents.isOwners(context, host, listed));
+            ports.addAll(readPrograms(context, host, sought.ports(), mayBeTask));
+        }
+        return new Neighbors(host, containers, networks, ports);
+    }
+
+    /** A program on the loopback address counts too, because a published port is bound on all addresses. */
+    private static List<PortHolder> readPrograms(
+            ReadContext context, Address host, Set<String> ports, boolean mayBeTask) throws InterruptedException {
+        try {
+            CommandResult result = context.connectReadOnly(host).query(PortListener.COMMAND);
+            if (!result.isSuccess() && result.stdout().isBlank()) {
+                throw new RemoteException(result.stderr().strip(), false);
+            }
+            return PortListener.parse(result.stdout()).stream()
+                    .filter(listener -> !listener.isDockers() && ports.contains(listener.ports()))
+                    .map(listener -> new PortHolder(
+                            host,
+                            listener.ports(),
+                            listener.user(),
+                            listener.program(),
+                            listener.isIpv4() && listener.program().isPresent() && !mayBeTask))
+                    .toList();
+        } catch (RemoteException | UserError e) {
+            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
+            return List.of();
+        }
     }
 
     @Override
@@ -190,20 +274,57 @@ public final class StandaloneCollisions implements PlanCheck {
                                                             + " `docker compose down` or `docker rm -f`. Both keep a named volume, unless given -v.")));
         }
         for (ServiceSpec.Port port : use.ports()) {
-            String published = port.published().get() + "/" + port.protocol().get();
-            describe(
-                            port.isHostMode() ? besideTasks : onNodes(swarm, found, _ -> true),
-                            container -> container.ports().contains(published))
-                    .ifPresent(containers -> warnings.add(StackWarnings.CONTAINER_USES_PORT
-                            .about(
-                                    use.service(),
-                                    service + " will publish " + published + ", and so does " + containers + ". "
-                                            + (port.isHostMode()
-                                                    ? "A task cannot start there."
-                                                    : "Only one of them gets the traffic there."))
-                            .withHint("Remove the container before you apply, or publish another port.")));
+            List<PortHolder> holders = (port.isHostMode() ? besideTasks : onNodes(swarm, found, _ -> true))
+                    .stream()
+                            .flatMap(host -> host.ports().stream())
+                            .filter(holder ->
+                                    holder.port().equals(published(port)) && !holder.isStoppedBy(swarm.context()))
+                            .toList();
+            if (!holders.isEmpty()) {
+                warnings.add(portConflict(swarm, use, port, holders));
+            }
         }
         return warnings;
+    }
+
+    private static Diagnostic portConflict(
+            PlannedSwarm swarm, NewUse use, ServiceSpec.Port port, List<PortHolder> holders) {
+        String conflict = swarm.context().describe(use.service()) + " will publish " + published(port)
+                + ", which is in use by "
+                + Wording.list(
+                        holders.stream()
+                                .map(PortHolder::describe)
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                        MAX_NAMES) + ". ";
+        String remedy = holders.stream().allMatch(holder -> holder.program().isEmpty())
+                ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
+                : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
+                        + " and enabled = false. If you still need it, move it or the service to another port or host.";
+        if (port.isHostMode() && takeEveryNode(swarm, use, holders)) {
+            return Diagnostic.error("Port is in use", conflict + "Its tasks can start on no node.")
+                    .with(List.of(NextStep.manual(remedy)));
+        }
+        return StackWarnings.PORT_IN_USE
+                .about(
+                        use.service(),
+                        conflict
+                                + (port.isHostMode()
+                                        ? "A task cannot start there."
+                                        : "Only one of them gets the traffic there."))
+                .withHint(remedy);
+    }
+
+    private static boolean takeEveryNode(PlannedSwarm swarm, NewUse use, List<PortHolder> holders) {
+        Set<Address> taken = holders.stream()
+                .filter(holder -> holder.blocksTasks() && !holder.mayBeStoppedBy(swarm.context()))
+                .map(PortHolder::host)
+                .collect(Collectors.toSet());
+        Placement placement = swarm.placementOf(use.spec());
+        return swarm.nodes().stream()
+                .filter(node -> node.after().isPresent() && node.mayReceive(placement))
+                .allMatch(node -> taken.contains(node.address().host()));
     }
 
     private static Optional<Diagnostic> networkWarning(PlannedSwarm swarm, NeighborsByHost found, Address network) {

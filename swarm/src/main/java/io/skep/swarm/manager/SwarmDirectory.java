@@ -67,14 +67,18 @@ public final class SwarmDirectory {
         if (membership.isActive() && !membership.isManager()) {
             return List.of(
                     NextStep.manual("If " + host.label()
-                            + " must stay a worker of that swarm, remove it from the topology instead."),
+                            + " must stay a worker of that swarm, remove it from the topology instead."
+                            + " The next command takes it out of that swarm, and stops its tasks."),
                     new NextStep.RunOnHost(host.label(), "docker swarm leave"));
         }
         return List.of(
                 NextStep.manual(
                         host.label()
                                 + " may hold the only copy of that swarm. To keep the swarm, manage it with `skep adopt`,"
-                                + " or with `skep recover` if its state was lost. Continue only to stop it there and set its data aside."),
+                                + " or with `skep recover` if its state was lost. Continue only to give that swarm up:"
+                                + " the next command stops every container on " + host.label()
+                                + " and sets its copy of the swarm aside."
+                                + " Once half of the managers are gone, the swarm is lost, with all its services, secrets and configs."),
                 setAside(host, HostEngines.dataRoot(context, host)));
     }
 }

@@ -2,10 +2,8 @@ package io.skep.swarm.node;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -14,6 +12,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.AdvertiseAddress;
+import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -22,25 +21,17 @@ import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
-import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.StaleAddress;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Refreshes a node from two sources: the managers' entry for it, and the host's own view of its membership. */
 final class NodeRefresher {
-    private static final NextStep SHARE_STATE = NextStep.manual(
-            "If this topology was applied from another directory or machine, share the state that is there: add a"
-                    + " backend to the topology, and migrate that state to it (docs/guides/teams.md). Continue only"
-                    + " if no such state exists.");
-
     private NodeRefresher() {}
 
     /** The host's own view: it reported its membership, it certainly has no engine, or it did not respond. */
@@ -218,7 +209,7 @@ final class NodeRefresher {
                 }
                 yield StaleMember.isStale(context, membership, clusterId)
                         ? new Observed.Absent()
-                        : observeForeign(context, target.address(), membership);
+                        : ForeignSwarm.observe(context, target.address(), membership);
             }
         };
     }
@@ -237,7 +228,7 @@ final class NodeRefresher {
                                 || isStoredNode
                                 || StaleMember.isStale(context, membership, Optional.empty())
                         ? new Observed.Absent()
-                        : observeForeign(context, node, membership);
+                        : ForeignSwarm.observe(context, node, membership);
             }
         };
     }
@@ -257,17 +248,6 @@ final class NodeRefresher {
             case LocalView.Reported(Membership membership) ->
                 membership.nodeId().equals(id) || (membership.isNodeIdUnknown() && entry.isReady());
         };
-    }
-
-    private static Observed observeForeign(ReadContext context, Address node, Membership membership)
-            throws RemoteException, InterruptedException {
-        List<NextStep> steps = new ArrayList<>();
-        if (context.outputs(Kinds.SWARM).isEmpty()) {
-            steps.add(SHARE_STATE);
-        }
-        steps.addAll(SwarmDirectory.stepsToLeave(context, node, membership));
-        return new Observed.Foreign(
-                node.label() + " is in a swarm that skep did not create (" + membership.describeState() + ")", steps);
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {

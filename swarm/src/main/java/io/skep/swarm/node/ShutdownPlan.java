@@ -22,19 +22,20 @@ import java.util.stream.Collectors;
  * @param drain the swarm's nodes and the effects of draining the selected ones
  * @param nodesToDrain the nodes that must be drained first
  * @param restart whether the hosts are started again immediately
+ * @param force whether the nodes are drained even if services lose tasks
  */
-public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, boolean restart) {
+public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, boolean restart, boolean force) {
     public ShutdownPlan {
         nodesToDrain = List.copyOf(nodesToDrain);
     }
 
     /** Reads the swarm to plan the shutdown of these hosts, which must be nodes. Fails if no manager responds. */
-    public static ShutdownPlan of(ReadContext context, Collection<Address> hosts, boolean restart)
+    public static ShutdownPlan of(ReadContext context, Collection<Address> hosts, boolean restart, boolean force)
             throws RemoteException, InterruptedException {
         DrainOperations drain = DrainOperations.of(context, hosts);
         // The tasks of a swarm's only node cannot move, and they start again when it returns.
         boolean onlyNode = restart && drain.nodes().size() == 1;
-        return new ShutdownPlan(drain, onlyNode ? List.of() : drain.nodesToChange("drain", context), restart);
+        return new ShutdownPlan(drain, onlyNode ? List.of() : drain.nodesToChange("drain", context), restart, force);
     }
 
     /**
@@ -57,10 +58,12 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
                             ? "Bring the other managers back online first"
                             : "To stop all hosts together, run the command with -all"));
         }
-        return nodesToDrain.isEmpty() || drain.refusalReasons().isEmpty()
+        return force || nodesToDrain.isEmpty() || drain.refusalReasons().isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join("; ", drain.refusalReasons())
-                        + ". To drain the nodes anyway, run `skep drain` with -force first");
+                        + (restart
+                                ? ". To accept that those tasks are down until the host is back, run the command again with -force"
+                                : ". To drain the nodes anyway, run `skep drain` with -force first"));
     }
 
     /** Returns warnings about the data that moved tasks would leave behind. */
@@ -77,7 +80,7 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
     public List<Step> stepsBefore(Address node, String surge) {
         List<Step> steps = new ArrayList<>();
         if (nodesToDrain.contains(node)) {
-            steps.addAll(DrainOperations.drainSteps(List.of(node), surge, false));
+            steps.addAll(DrainOperations.drainSteps(List.of(node), surge, force));
         }
         String id = drain.selected().getOrDefault(node, "");
         if (drain.nodes().stream().anyMatch(entry -> entry.id().equals(id) && entry.isManager())) {

@@ -168,13 +168,15 @@ public final class StackWarnings {
             "Unless they are made to share the data, remove the container before you apply, with `docker"
                     + " compose down` or `docker rm -f`. Both keep a named volume, unless given `-v`.");
 
-    public static final WarningType CONTAINER_USES_PORT = WarningType.hazard(
+    public static final WarningType PORT_IN_USE = WarningType.hazard(
             Risk.OUTAGE,
-            "container-uses-port",
-            "Port is in use by a container",
-            "A service will publish a port that a running standalone container publishes on one of the nodes."
-                    + " Only one of them gets the traffic there. In host mode, the task does not start.",
-            "Remove the container before you apply, or publish another port.");
+            "port-in-use",
+            "Port is in use",
+            "A service will publish a port that a program or a standalone container uses on one of the nodes."
+                    + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
+                    + " skep refuses the plan if that leaves it no node.",
+            "Stop the program or remove the container before you apply, or publish another port. A `unit` block"
+                    + " with `running = false` stops a program in the same apply.");
 
     public static final WarningType LOCAL_NETWORK_NAME = WarningType.hazard(
             Risk.OUTAGE,

@@ -3,6 +3,7 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.provision.firewall.SimulatedFirewall;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A service that takes over from a container which still runs on a worker. */
 class StandaloneCollisionsTest extends FleetFixture {
     private static final String DATA = StackWarnings.CONTAINER_SHARES_DATA.label();
-    private static final String PORT = StackWarnings.CONTAINER_USES_PORT.label();
+    private static final String PORT = StackWarnings.PORT_IN_USE.label();
     private static final String HOSTS = """
             host "m" {
               driver "simulated" {}
@@ -70,7 +71,7 @@ class StandaloneCollisionsTest extends FleetFixture {
     void its_volume_and_its_port_are_named_until_it_is_gone() throws IOException {
         String plan = plan(SERVICE);
         ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_SHARES_DATA, plan);
-        ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_USES_PORT, plan);
+        ExpectedWarnings.assertRaised(StackWarnings.PORT_IN_USE, plan);
         assertThat(plan).containsIgnoringWhitespaces("container old-db on w");
 
         world.engine("w").containers().removeExternally("old-db");
@@ -111,5 +112,61 @@ class StandaloneCollisionsTest extends FleetFixture {
 
         ExpectedWarnings.assertRaised(StackWarnings.LOCAL_NETWORK_NAME, plan("network \"shop_default\" {}"));
         assertThat(plan("network \"shop_back\" {}")).doesNotContain("Warning");
+    }
+
+    private static final String PROXY = """
+            service "proxy" {
+              image       = "proxy:1"
+              constraints = ["node.role==worker"]
+              port {
+                target    = 80
+                published = 80
+                mode      = "host"
+              }
+            }
+            """;
+
+    private void listen(String address, String program) {
+        world.write(
+                "w",
+                SimulatedFirewall.LISTENERS,
+                "socket tcp LISTEN 0 511 %s:80 0.0.0.0:* users:((\"%s\",pid=2,fd=3))\n".formatted(address, program));
+    }
+
+    @Test
+    void a_port_that_a_program_has_on_every_eligible_node_is_refused() throws IOException {
+        listen("127.0.0.1", "nginx");
+        writeTopology(HOSTS + PROXY);
+
+        assertThat(unwrappedOutput(8, "apply", "-auto-approve"))
+                .contains("80/tcp, which is in use by program nginx on w", "can start on no node", "systemctl disable")
+                .doesNotContain("Create service");
+    }
+
+    @Test
+    void a_program_is_only_warned_of_if_a_task_may_still_start() throws IOException {
+        listen("0.0.0.0", "nginx");
+
+        assertThat(plan(PROXY.replace("\"host\"", "\"ingress\""))).contains(PORT);
+        assertThat(plan(PROXY.replace("\"node.role==worker\"", ""))).contains(PORT);
+        assertThat(plan(PROXY + STOPPED_UNIT.formatted("web"))).contains(PORT);
+    }
+
+    private static final String STOPPED_UNIT = """
+            unit "%s" {
+              hosts   = [host.w]
+              content = "[Service]\\nExecStart=/bin/true\\n"
+              enabled = false
+              running = false
+            }
+            """;
+
+    @Test
+    void a_program_that_the_plan_stops_and_the_proxy_of_a_task_are_no_conflict() throws IOException {
+        listen("0.0.0.0", "nginx");
+        assertThat(plan(PROXY + STOPPED_UNIT.formatted("nginx"))).doesNotContain(PORT);
+
+        listen("0.0.0.0", "docker-proxy");
+        assertThat(plan(PROXY)).doesNotContain(PORT);
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes drained or paused nodes available for tasks again. */
@@ -33,6 +34,10 @@ import picocli.CommandLine.Parameters;
 public final class ActivateCommand extends TopologyCommand {
     @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
+
+    /** Scripts pass this to every command that changes something. */
+    @Option(names = "--auto-approve", description = "Has no effect, because this command asks for no approval.")
+    boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {

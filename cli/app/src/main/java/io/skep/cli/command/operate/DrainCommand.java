@@ -53,6 +53,10 @@ public final class DrainCommand extends TopologyCommand {
     @Option(names = "--force", description = "Drain even if services lose tasks.")
     private boolean force;
 
+    /** Scripts pass this to every command that changes something. */
+    @Option(names = "--auto-approve", description = "Has no effect, because this command asks for no approval.")
+    boolean autoApprove;
+
     @Override
     public Integer call() throws Exception {
         if (surge != null && !SURGE_MODES.contains(surge)) {

@@ -26,7 +26,8 @@ enum PowerAction {
     KILL("stop -kill", "killed"),
     SAVE("stop -save", "saved"),
     START("start", "started"),
-    RESTART("restart", "restarted");
+    RESTART("restart", "restarted"),
+    FORCED_RESTART("restart -force", "restarted");
 
     private final String command;
     private final String pastParticiple;
@@ -79,7 +80,8 @@ enum PowerAction {
                 case KILL -> all ? steps.stopAll(hosts, Power.KILLED) : steps.stop(hosts, Power.KILLED);
                 case SAVE -> all ? steps.stopAll(hosts, Power.SAVED) : steps.stop(hosts, Power.SAVED);
                 case START -> steps.start(hosts);
-                case RESTART -> steps.restart(hosts);
+                case RESTART -> steps.restart(hosts, false);
+                case FORCED_RESTART -> steps.restart(hosts, true);
             };
         } catch (RemoteException e) {
             throw new UserError(
@@ -94,7 +96,7 @@ enum PowerAction {
             case STOP, KILL, SAVE ->
                 " The next apply will start stopped hosts again. To start them yourself, run: "
                         + options.skep().invocation() + " start " + Command.quoteAll(power.arguments());
-            case START, RESTART -> "";
+            case START, RESTART, FORCED_RESTART -> "";
         };
     }
 }

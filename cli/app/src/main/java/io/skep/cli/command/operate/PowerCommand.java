@@ -68,9 +68,12 @@ public abstract class PowerCommand extends TopologyCommand {
             },
             footer = "  skep restart worker-1 worker-2")
     public static final class Restart extends PowerCommand {
+        @Option(names = "--force", description = "Restart even if services lose tasks until the host is back.")
+        private boolean force;
+
         @Override
         PowerAction action() {
-            return PowerAction.RESTART;
+            return force ? PowerAction.FORCED_RESTART : PowerAction.RESTART;
         }
     }
 }

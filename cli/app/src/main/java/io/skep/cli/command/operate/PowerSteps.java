@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.engine.step.CheckContainerStart;
+import io.skep.provision.engine.step.RebootHost;
 import io.skep.provision.engine.step.RecordContainers;
 import io.skep.provision.engine.step.StartContainers;
 import io.skep.swarm.manager.Cluster;
@@ -24,8 +25,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 
 /**
  * Builds the steps that power managed hosts off and on, including the steps that drain their nodes beforehand and
@@ -49,13 +53,16 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
      * quorum.
      */
     PowerPlan stop(SortedSet<Address> hosts, Power offState) throws RemoteException, InterruptedException {
+        // What the driver cannot do is said before anything that the user might do about the swarm.
+        SortedMap<Address, PowerHost> powerOff = new TreeMap<>();
+        hosts.forEach(host -> powerOff.put(host, powerStep(host, offState)));
         List<Address> members = hosts.stream().filter(this::isSwarmMember).toList();
         Optional<ShutdownPlan> shutdown =
-                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, false));
+                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, false, false));
         List<Step> steps = new ArrayList<>();
         for (Address host : hosts) {
             shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.node(), surge())));
-            steps.add(powerStep(host, offState));
+            steps.add(Objects.requireNonNull(powerOff.get(host)));
         }
         return new PowerPlan(
                 steps,
@@ -99,25 +106,24 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     /** Plans a rolling restart. Each host is back in the swarm before the next one is powered off. */
-    PowerPlan restart(SortedSet<Address> hosts) throws RemoteException, InterruptedException {
+    PowerPlan restart(SortedSet<Address> hosts, boolean force) throws RemoteException, InterruptedException {
         List<Step> steps = new ArrayList<>();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address host : hosts) {
             Address node = host.node();
             if (isSwarmMember(host)) {
-                ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true);
+                ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true, force);
                 if (shutdown.refusalReason().isPresent()) {
                     return new PowerPlan(List.of(), shutdown.refusalReason());
                 }
                 steps.addAll(shutdown.stepsBefore(node, surge()));
                 warnings.addAll(shutdown.warnings());
             }
-            PowerHost powerOn = powerStep(host, Power.ON);
             boolean hasEngine = state.resource(host.engine()).isPresent();
             if (hasEngine) {
                 steps.add(new RecordContainers(host));
             }
-            steps.addAll(List.of(powerStep(host, Power.OFF), powerOn, new AwaitSsh(host, powerOn.name())));
+            steps.addAll(rebootSteps(host));
             if (isSwarmMember(host)) {
                 steps.add(new CheckContainerStart(node));
                 steps.addAll(ShutdownPlan.stepsAfter(node, isConfiguredActive(node)));
@@ -127,6 +133,14 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
             }
         }
         return new PowerPlan(steps, Optional.empty(), warnings);
+    }
+
+    private List<Step> rebootSteps(Address host) {
+        if (!PowerHost.canCycle(host, state.resource(host).orElseThrow().spec())) {
+            return List.of(new RebootHost(host));
+        }
+        PowerHost powerOn = powerStep(host, Power.ON);
+        return List.of(powerStep(host, Power.OFF), powerOn, new AwaitSsh(host, powerOn.name()));
     }
 
     private PowerHost powerStep(Address host, Power desired) {

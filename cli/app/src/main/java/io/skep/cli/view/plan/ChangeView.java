@@ -46,6 +46,16 @@ final class ChangeView {
         return render(changes, change -> ChangeDescription.planned(change, types, metadata, style));
     }
 
+    /** Renders planned changes, with only the identifying values of what is destroyed. */
+    List<ChangeBlock> plannedBriefly(List<Change> changes) {
+        return render(changes, change -> {
+            ChangeDescription full = ChangeDescription.planned(change, types, metadata, style);
+            return change instanceof Change.Delete delete && DeletionRows.covers(delete)
+                    ? new ChangeDescription(full.symbol(), full.action(), full.notes(), DeletionRows.of(delete))
+                    : full;
+        });
+    }
+
     /** Renders changes that were made outside of skep. */
     List<ChangeBlock> drift(List<Change> changes) {
         return render(changes, ChangeDescription::drift);

@@ -4,7 +4,7 @@ package io.skep.cli.view.plan;
 public enum PlanDetail {
     /**
      * Every change with its attributes, but identical changes to many hosts only once. As text, what is created is
-     * shown as the user wrote it.
+     * shown as the user wrote it, and what is destroyed by the values that identify it.
      */
     SHORT,
     /** Every change with its attributes. */

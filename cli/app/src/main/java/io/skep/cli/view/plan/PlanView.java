@@ -45,7 +45,7 @@ public final class PlanView {
     private final ChangeLineRenderer lineRenderer;
     private final List<Change> visible;
     private boolean hasGroups;
-    private String omissions = "";
+    private final List<String> omissions = new ArrayList<>();
 
     private PlanView(Plan plan, ResourceTypes types, AnsiStyle style, PlanDetail detail, TextWidth width) {
         this.width = width;
@@ -152,7 +152,8 @@ public final class PlanView {
 
     private void writeWhatFullShows() {
         if (!omissions.isEmpty()) {
-            out.append(style.faint(width.wrapMessage("Not shown: " + omissions + ". To see everything, add -full.")))
+            out.append(style.faint(width.wrapMessage(
+                            "Not shown: " + String.join("; ", omissions) + ". To see everything, add -full.")))
                     .append("\n\n");
         } else if (hasGroups) {
             out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))
@@ -229,7 +230,11 @@ public final class PlanView {
                 out.append('\n');
             }
         }
-        forEachRemovalHeading((heading, removals) -> writeSection(heading, removals, changeView::planned));
+        forEachRemovalHeading((heading, removals) -> writeSection(
+                heading, removals, detail == PlanDetail.SHORT ? changeView::plannedBriefly : changeView::planned));
+        if (detail == PlanDetail.SHORT && visible.stream().anyMatch(DeletionRows::covers)) {
+            omissions.add("the other values of what is destroyed");
+        }
     }
 
     private void writeByHeading(List<Change> changes) {
@@ -244,8 +249,8 @@ public final class PlanView {
         out.append(style.bold("Created")).append("\n\n");
         CreationView view = new CreationView(style, width);
         creations.shown().forEach(creation -> out.append(view.render(creation)));
-        omissions = "defaults"
-                + (creations.derived() == 0 ? "" : " and " + Wording.count(creations.derived(), "derived resource"));
+        omissions.add("defaults"
+                + (creations.derived() == 0 ? "" : " and " + Wording.count(creations.derived(), "derived resource")));
     }
 
     private List<Change> nonDestroying() {

@@ -203,6 +203,24 @@ class PlanViewTest {
     }
 
     @Test
+    void a_destroyed_service_is_shown_by_its_image_and_volumes_unless_the_view_is_full() {
+        Plan plan = plan(new Change.Delete(
+                Address.parse("service.db"),
+                entries("image", text("db:1"))
+                        .with("replicas", number(3))
+                        .with(
+                                "mount",
+                                new Value.Items(
+                                        List.of(entries("source", text("data")).with("target", text("/db"))))),
+                "it is not in the topology"));
+
+        assertThat(render(plan))
+                .contains("- image   = \"db:1\"\n", "- volumes = [\"data\"]\n")
+                .doesNotContain("replicas", "null");
+        assertThat(render(plan, PlanDetail.FULL, TextWidth.PIPE)).contains("- replicas = 3 -> null");
+    }
+
+    @Test
     void lists_destroyed_resources_last_with_reasons_in_reverse_dependency_order() {
         Plan plan = plan(
                 new Change.Delete(
@@ -216,19 +234,19 @@ class PlanViewTest {
 
                   # node.echo will be destroyed
                   # (because it is not in the topology)
-                  - node "echo" {
-                    }
 
                   # host.echo will be destroyed
                   # (because it is not in the topology)
                   - host "echo" {
-                      - name = "echo" -> null
+                      - name = "echo"
                     }
 
                 Removed from the state
 
                   # network.old will be removed from the state, but will not be destroyed
                   # (because it is gone already)
+
+                Not shown: the other values of what is destroyed. To see everything, add -full.
 
                 Plan: 0 to add, 1 to change, 2 to destroy, 1 to forget.
                 """);

@@ -20,11 +20,14 @@ import java.util.stream.Stream;
 
 /**
  * The short view of a plan names each resource that is updated, replaced, destroyed or forgotten, with every line that
- * the full view has about it.
+ * the full view has about it. Of a destroyed one, it has the reasons, the name, the image, the host and the mounts' sources.
  */
 public final class ShortViewHidesNothing implements Invariant {
     private static final Pattern ENTRY = Pattern.compile("\n\n(?=  # )");
     private static final Pattern PLACEHOLDER = Pattern.compile("<key>|<its \\w+>");
+    private static final Pattern IDENTITY = Pattern.compile(" {6}- (name|image|host) += .* -> null");
+    private static final Pattern MOUNTS = Pattern.compile("(?s)\n {6}- mount += .*?\n {8}]");
+    private static final Pattern SOURCE = Pattern.compile("\\bsource += (\"[^\"]*\")");
     private static final Pattern RANGE = Pattern.compile("(\\d+)\\.\\.(\\d+)");
 
     @Override
@@ -46,15 +49,35 @@ public final class ShortViewHidesNothing implements Invariant {
             if (full.isEmpty() || shown.isEmpty()) {
                 return Optional.of("the plan does not name " + change.address());
             }
-            Optional<String> missing = details(full.get())
-                    .filter(line -> shown.get().lines().noneMatch(candidate -> standsFor(candidate, line)))
-                    .findFirst();
+            Optional<String> missing = change instanceof Change.Delete
+                            && !Kinds.isFromProvider(change.address().kind())
+                    ? missingOfDeletion(full.get(), shown.get())
+                    : missingLine(details(full.get()), shown.get());
             if (missing.isPresent()) {
                 return Optional.of("the short view of " + change.address() + " lacks: "
                         + missing.get().strip());
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<String> missingLine(Stream<String> lines, String shown) {
+        return lines.filter(line -> shown.lines().noneMatch(candidate -> standsFor(candidate, line)))
+                .findFirst();
+    }
+
+    private static Optional<String> missingOfDeletion(String full, String shown) {
+        Stream<String> identity = details(full)
+                .filter(line ->
+                        line.startsWith("  # (") || IDENTITY.matcher(line).matches())
+                .map(line -> line.replaceFirst(" -> null$", "").replaceFirst(" +=", " ="));
+        return missingLine(identity, shown.replaceAll("(?m)^( +- \\w+) +=", "$1 ="))
+                .or(() -> MOUNTS.matcher(full)
+                        .results()
+                        .flatMap(mounts -> SOURCE.matcher(mounts.group()).results())
+                        .map(source -> source.group(1))
+                        .filter(source -> !shown.contains(source))
+                        .findFirst());
     }
 
     /** A provider's configuration is no object, and no view lists it. */

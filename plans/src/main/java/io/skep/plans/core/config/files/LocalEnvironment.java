@@ -2,15 +2,19 @@ package io.skep.plans.core.config.files;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.text.eval.function.Outside;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Gives expressions access to the environment variables and programs of the machine that runs skep. Each command runs
@@ -37,9 +41,32 @@ public final class LocalEnvironment implements Outside {
             throw OperandException.of(
                     "Environment variable not set",
                     "The environment variable \"" + name
-                            + "\" is not set. skep does not store its value, so it must be set for both plan and apply.");
+                            + "\" is not set. skep does not store its value, so it must be set for both plan and apply."
+                            + (isInEnvFile(name)
+                                    ? " The file .env beside the topology defines it, but only stacks read that file. To export this"
+                                            + " variable alone, run: export " + name + "=\"$(. "
+                                            + Command.quote(envFile()
+                                                    .toAbsolutePath()
+                                                    .normalize()
+                                                    .toString()) + " && printf %s \"$" + name + "\")\""
+                                    : ""));
         }
         return value;
+    }
+
+    private Path envFile() {
+        return directory.resolve(".env");
+    }
+
+    private boolean isInEnvFile(String name) {
+        try {
+            return Pattern.compile("(?m)^[ \\t]*(export[ \\t]+)?" + Pattern.quote(name) + "[ \\t]*=")
+                    .matcher(Files.readString(envFile(), StandardCharsets.ISO_8859_1))
+                    .find();
+        } catch (IOException e) {
+            // The file is optional, and would only add a hint to an error.
+            return false;
+        }
     }
 
     @Override

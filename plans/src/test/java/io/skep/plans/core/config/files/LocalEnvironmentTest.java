@@ -101,6 +101,19 @@ class LocalEnvironmentTest {
         assertThat(value).get().isInstanceOf(Value.Later.class);
     }
 
+    @Test
+    void says_how_to_export_a_variable_that_only_the_env_file_has() throws IOException {
+        Files.writeString(directory.resolve(".env"), "# OTHER=1\nBACKUP_PASSWORD=hunter2\n");
+
+        tryEvaluate("environment(\"OTHER\")", functions(Map.of()));
+        assertThat(diagnostics.list().toString()).contains("OTHER").doesNotContain("export");
+
+        tryEvaluate("environment(\"BACKUP_PASSWORD\")", functions(Map.of()));
+        assertThat(diagnostics.list().toString())
+                .contains("run: export BACKUP_PASSWORD=")
+                .doesNotContain("hunter2");
+    }
+
     private Functions functions(Map<String, String> environment) {
         Outside localEnvironment = new LocalEnvironment(environment, directory);
         return Functions.in(directory, localEnvironment);

@@ -1,0 +1,60 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.view.diff.DiffRow;
+import io.skep.cli.view.diff.DiffRows;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the short view shows of a resource that is destroyed: the values that say which one it is and where its data lies. */
+final class DeletionRows {
+    private static final List<String> IDENTIFYING =
+            List.of("name", "names", "image", "host", "driver", "role", "path", "device", "repository");
+
+    private DeletionRows() {}
+
+    /** Returns whether a change is shortened. Only a provider knows which values identify its resource. */
+    static boolean covers(Change change) {
+        return change instanceof Change.Delete
+                && !Kinds.isFromProvider(change.address().kind());
+    }
+
+    /** Returns empty if the address says it all. */
+    static Optional<List<DiffRow>> of(Change.Delete delete) {
+        Entries before = delete.before();
+        Stream<Entries> identity = IDENTIFYING.stream().map(name -> only(name, before.get(name)));
+        List<DiffRow> rows = Stream.concat(identity, Stream.of(only("volumes", mountSources(before))))
+                .flatMap(value -> DiffRows.ofValue("", value).stream())
+                .map(DeletionRows::asRemoved)
+                .toList();
+        return Optional.of(rows).filter(_ -> !rows.isEmpty());
+    }
+
+    private static Entries only(String name, Value value) {
+        return value instanceof Value.Nothing ? Entries.NONE : Entries.NONE.with(name, value);
+    }
+
+    /** An anonymous volume has no source, so its target stands for it. */
+    private static Value mountSources(Entries values) {
+        return new Value.Items(Values.itemsOf(values, "mount").stream()
+                .filter(Entries.class::isInstance)
+                .map(Entries.class::cast)
+                .filter(mount -> !mount.get("type").equals(Values.text("tmpfs")))
+                .map(mount -> mount.get(mount.get("source") instanceof Value.Nothing ? "target" : "source"))
+                .toList());
+    }
+
+    private static DiffRow asRemoved(DiffRow row) {
+        return switch (row) {
+            case DiffRow.Leaf leaf -> new DiffRow.Leaf("-", leaf.name(), leaf.text(), false);
+            case DiffRow.Group group ->
+                new DiffRow.Group("-", group.name(), group.open(), group.rows(), group.close(), false);
+            case DiffRow.Line _, DiffRow.Hidden _ -> row;
+        };
+    }
+}

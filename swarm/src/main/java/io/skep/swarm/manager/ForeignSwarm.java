@@ -1,0 +1,80 @@
+package io.skep.swarm.manager;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.document.ErrorText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Explains a host that is in a swarm which the state does not know. The advice that loses nothing comes first. */
+public final class ForeignSwarm {
+    private static final String ADD_STACK =
+            "in its directory, run `skep init -compose=FILE -site=DOMAIN=SERVICE:PORT`, and apply there.";
+    private static final String SHARE_STATE =
+            "share the state that is there: add a backend to the topology, and migrate that state to it (docs/guides/teams.md).";
+
+    private ForeignSwarm() {}
+
+    public static Observed observe(ReadContext context, Address node, Membership membership)
+            throws RemoteException, InterruptedException {
+        Optional<String> owner = owner(context, membership);
+        List<NextStep> steps = new ArrayList<>();
+        if (context.outputs(Kinds.SWARM).isEmpty()) {
+            steps.add(NextStep.manual(firstAdvice(owner, context.ownership().topology())));
+        }
+        steps.addAll(SwarmDirectory.stepsToLeave(context, node, membership));
+        String swarm = owner.map(name -> "a swarm that another state of skep manages, as the topology \"" + name + "\"")
+                .orElse("a swarm that skep did not create");
+        return new Observed.Foreign(node.label() + " is in " + swarm + " (" + membership.describeState() + ")", steps);
+    }
+
+    /** A topology's name may come from its directory, so another name does not rule out a clone. */
+    private static String firstAdvice(Optional<String> owner, String topology) {
+        if (owner.isPresent() && !owner.get().equals(topology)) {
+            return "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
+                    + owner.get() + "\": " + ADD_STACK + " If this directory is a copy of that topology, " + SHARE_STATE
+                    + " Continue only if that topology's state is lost, or to give up its swarm.";
+        }
+        return "If this topology was applied from another directory or machine, " + SHARE_STATE
+                + " If another topology owns the swarm, add this application to that one: " + ADD_STACK
+                + " Continue only if no such state exists.";
+    }
+
+    /** Returns the topology in the swarm's labels. Only a manager has them, so a worker's are asked if the topology has any. */
+    private static Optional<String> owner(ReadContext context, Membership membership) throws InterruptedException {
+        if (membership.isManager()) {
+            return labeledOwner(context, membership);
+        }
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
+            HostOutputs outputs = HostOutputs.of(context.outputs(host));
+            if (Stream.of(outputs.address(), outputs.privateAddress())
+                    .flatMap(Optional::stream)
+                    .anyMatch(membership.managers()::contains)) {
+                try {
+                    return labeledOwner(context, Membership.of(HostEngines.reader(context, host)));
+                } catch (RemoteException e) {
+                    context.progress(host.label() + " did not say who owns its swarm: " + ErrorText.of(e));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> labeledOwner(ReadContext context, Membership manager) {
+        JsonNode labels = manager.cluster().labels();
+        boolean isOwn = labels.path(Ownership.LINEAGE_LABEL)
+                .asString("")
+                .equals(context.ownership().lineage());
+        return Optional.of(labels.path(Ownership.TOPOLOGY_LABEL).asString(""))
+                .filter(name -> !name.isEmpty() && !isOwn);
+    }
+}
