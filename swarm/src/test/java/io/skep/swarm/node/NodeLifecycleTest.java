@@ -289,7 +289,8 @@ class NodeLifecycleTest {
         assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
                 .isInstanceOfSatisfying(
                         Observed.Foreign.class,
-                        foreign -> assertThat(foreign.reason()).contains("b is in a swarm that skep did not create"));
+                        foreign -> assertThat(foreign.reason())
+                                .contains("b is in a swarm that another state of skep manages", "theirs"));
         assertThatThrownBy(() -> fleet.context.run(fleet.joinSteps(B, "worker")))
                 .satisfies(failure -> assertThat(NextStep.of(failure))
                         .last()
