@@ -29,11 +29,12 @@ record PortHolder(Address host, String port, String user, Optional<String> progr
         return user + " on " + host.label();
     }
 
-    /** Returns whether the plan stops a unit or removes a package that has the program's name. */
-    boolean isStoppedBy(PlanContext context) {
+    /** Returns whether the plan stops a unit or removes a package that has the program's name, before it starts a service. */
+    boolean isStoppedBefore(Address service, PlanContext context) {
         return program.isPresent()
                 && Stream.of(UNIT, Kinds.PACKAGE)
                         .flatMap(kind -> changedSettings(context, kind))
+                        .filter(context.dependencies(service)::contains)
                         .anyMatch(setting -> context.spec(setting)
                                 .filter(spec -> ends(spec) && namesProgram(setting, spec))
                                 .isPresent());

@@ -277,8 +277,8 @@ public final class StandaloneCollisions implements PlanCheck {
             List<PortHolder> holders = (port.isHostMode() ? besideTasks : onNodes(swarm, found, _ -> true))
                     .stream()
                             .flatMap(host -> host.ports().stream())
-                            .filter(holder ->
-                                    holder.port().equals(published(port)) && !holder.isStoppedBy(swarm.context()))
+                            .filter(holder -> holder.port().equals(published(port))
+                                    && !holder.isStoppedBefore(use.service(), swarm.context()))
                             .toList();
             if (!holders.isEmpty()) {
                 warnings.add(portConflict(swarm, use, port, holders));
@@ -301,7 +301,7 @@ public final class StandaloneCollisions implements PlanCheck {
         String remedy = holders.stream().allMatch(holder -> holder.program().isEmpty())
                 ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
                 : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
-                        + " and enabled = false. If you still need it, move it or the service to another port or host.";
+                        + " and enabled = false that the service depends_on. If you still need it, move it or the service to another port or host.";
         if (port.isHostMode() && takeEveryNode(swarm, use, holders)) {
             return Diagnostic.error("Port is in use", conflict + "Its tasks can start on no node.")
                     .with(List.of(NextStep.manual(remedy)));

@@ -176,7 +176,7 @@ public final class StackWarnings {
                     + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
                     + " skep refuses the plan if that leaves it no node.",
             "Stop the program or remove the container before you apply, or publish another port. A `unit` block"
-                    + " with `running = false` stops a program in the same apply.");
+                    + " with `running = false` stops a program in the same apply, if the service `depends_on` it.");
 
     public static final WarningType LOCAL_NETWORK_NAME = WarningType.hazard(
             Risk.OUTAGE,

@@ -164,7 +164,9 @@ class StandaloneCollisionsTest extends FleetFixture {
     @Test
     void a_program_that_the_plan_stops_and_the_proxy_of_a_task_are_no_conflict() throws IOException {
         listen("0.0.0.0", "nginx");
-        assertThat(plan(PROXY + STOPPED_UNIT.formatted("nginx"))).doesNotContain(PORT);
+        assertThat(plan(PROXY + STOPPED_UNIT.formatted("nginx"))).contains(PORT, "depends_on");
+        String ordered = PROXY.replace("  port {", "  depends_on = [unit.nginx]\n  port {");
+        assertThat(plan(ordered + STOPPED_UNIT.formatted("nginx"))).doesNotContain(PORT);
 
         listen("0.0.0.0", "docker-proxy");
         assertThat(plan(PROXY)).doesNotContain(PORT);
