@@ -50,9 +50,11 @@ import io.skep.swarm.rules.DistinctSubnets;
 import io.skep.swarm.rules.EngineBeforeSwarm;
 import io.skep.swarm.rules.ForbidSwarmReplacement;
 import io.skep.swarm.rules.ImageChecksBeforeRemovals;
+import io.skep.swarm.rules.InitializedDatabases;
 import io.skep.swarm.rules.LegacyBeforeSwarmMode;
 import io.skep.swarm.rules.ManagerCountCheck;
 import io.skep.swarm.rules.ManualDrainWarning;
+import io.skep.swarm.rules.MovingTags;
 import io.skep.swarm.rules.NetworkReplacementWarning;
 import io.skep.swarm.rules.ProtectIngress;
 import io.skep.swarm.rules.RequireManagerUnlock;
@@ -142,6 +144,8 @@ public final class SwarmTypes {
                 new UnpinnedVolumes(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
+                new InitializedDatabases(),
+                new MovingTags(),
                 new LastBackupsFirst(),
                 new TeardownOrder(),
                 new VolumeChecks(),

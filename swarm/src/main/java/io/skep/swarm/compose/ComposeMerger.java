@@ -1,5 +1,6 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 public final class ComposeMerger {
     /** The network of services that list no networks. */
     public static final String DEFAULT_NETWORK = "default";
+
+    private static final Map<String, String> DEFAULT_DEPENDENCY = Map.of("condition", "service_started");
 
     private ComposeMerger() {}
 
@@ -88,6 +91,10 @@ public final class ComposeMerger {
             case REPLACE -> after;
             case DICTIONARY -> mergeByDefaultRule(toDictionary(before), toDictionary(after), path);
             case NAMES -> mergeByDefaultRule(namesToMapping(before), namesToMapping(after), path);
+            case DEPENDENCIES ->
+                mergeByDefaultRule(
+                        namesToMapping(before, DEFAULT_DEPENDENCY), namesToMapping(after, DEFAULT_DEPENDENCY), path);
+            case MODELS -> mergeByDefaultRule(namesToMapping(before, Map.of()), namesToMapping(after, Map.of()), path);
             case HOSTS -> mergeByDefaultRule(toHostList(before), toHostList(after), path);
             case TARGETS -> mergeByTarget(YamlNode.items(before), after, path);
             case DRIVER -> hasSameDriver(before, after) ? mergeByDefaultRule(before, after, path) : after;
@@ -162,6 +169,22 @@ public final class ComposeMerger {
             entries.put(
                     YamlNode.text(item).orElse(""),
                     new Entry(item.range(), new Scalar("", ScalarKind.NULL, item.range())));
+        }
+        return new Mapping(entries, list.range(), list.mergeTag());
+    }
+
+    /** Converts a list of names to a mapping in which each name has these settings. Returns other values unchanged. */
+    private static YamlNode namesToMapping(YamlNode value, Map<String, String> settings) {
+        if (!(value instanceof Items list)) {
+            return value;
+        }
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+        for (YamlNode item : list.items()) {
+            SourceRange range = item.range();
+            SequencedMap<String, Entry> defaults = new LinkedHashMap<>();
+            settings.forEach((key, text) -> defaults.put(key, new Entry(range, YamlNode.stringScalar(text, range))));
+            entries.put(
+                    YamlNode.text(item).orElse(""), new Entry(range, new Mapping(defaults, range, item.mergeTag())));
         }
         return new Mapping(entries, list.range(), list.mergeTag());
     }

@@ -40,6 +40,7 @@ public final class ComposeReader {
     private final Diagnostics diagnostics;
     private final TreeSet<String> reportedUnsetVariables = new TreeSet<>();
 
+    private final Set<String> namesInEnvFiles = new TreeSet<>();
     private final DeployDifferences differences;
 
     public ComposeReader(Beside files, Diagnostics diagnostics, DeployDifferences differences) {
@@ -74,6 +75,15 @@ public final class ComposeReader {
             reportUnreadable(path, e, location);
             return Optional.empty();
         }
+    }
+
+    /** Returns which of the sensitive variables are set nowhere. */
+    public List<String> unsetVariables(List<String> sensitive, ComposeVariables variables) {
+        return sensitive.stream()
+                .filter(name ->
+                        !namesInEnvFiles.contains(name) && variables.text(name).isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** How an env file is used, which determines how it is parsed. */
@@ -139,6 +149,7 @@ public final class ComposeReader {
                                 + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
                         location);
             }
+            namesInEnvFiles.addAll(parsed.variables().keySet());
             return Optional.of(parsed);
         } catch (NoSuchFileException missing) {
             if (required) {

@@ -14,6 +14,10 @@ enum MergeRule {
     DICTIONARY,
     /** Lists of names are merged as mappings with null values. */
     NAMES,
+    /** Lists of services are merged as mappings, in which each has the default condition. */
+    DEPENDENCIES,
+    /** Lists of names are merged as mappings with empty mappings as values. */
+    MODELS,
     /** Lists are concatenated, and a later item replaces an earlier one with the same target. */
     TARGETS,
     /** Host entries in either syntax are concatenated. */
@@ -23,18 +27,23 @@ enum MergeRule {
 
     private static final Set<String> DICTIONARIES =
             Set.of("environment", "labels", "annotations", "sysctls", "args", "driver_opts", "options", "storage_opt");
-    private static final Map<String, MergeRule> SERVICE_RULES = Map.of(
-            "command", REPLACE,
-            "entrypoint", REPLACE,
-            "networks", NAMES,
-            "depends_on", NAMES,
-            "ports", TARGETS,
-            "volumes", TARGETS,
-            "secrets", TARGETS,
-            "configs", TARGETS,
-            "extra_hosts", HOSTS,
-            "logging", DRIVER);
-    private static final Pattern SERVICE = Pattern.compile("services\\.[^.]+\\.([a-z_]+)");
+    private static final Map<String, MergeRule> SERVICE_RULES = Map.ofEntries(
+            Map.entry("command", REPLACE),
+            Map.entry("entrypoint", REPLACE),
+            Map.entry("networks", NAMES),
+            Map.entry("depends_on", DEPENDENCIES),
+            Map.entry("ports", TARGETS),
+            Map.entry("volumes", TARGETS),
+            Map.entry("secrets", TARGETS),
+            Map.entry("configs", TARGETS),
+            Map.entry("extra_hosts", HOSTS),
+            Map.entry("logging", DRIVER),
+            Map.entry("models", MODELS),
+            Map.entry("gpus", REPLACE),
+            Map.entry("build.extra_hosts", HOSTS),
+            Map.entry("build.ssh", DICTIONARY),
+            Map.entry("build.additional_contexts", DICTIONARY));
+    private static final Pattern SERVICE = Pattern.compile("services\\.[^.]+\\.((?:build\\.)?[a-z_]+)");
     private static final Pattern TEST = Pattern.compile("services\\..+\\.healthcheck\\.test");
 
     /**

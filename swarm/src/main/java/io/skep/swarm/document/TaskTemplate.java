@@ -32,6 +32,11 @@ public record TaskTemplate(JsonNode json) {
         return json.at("/ContainerSpec/TTY").asBoolean(false);
     }
 
+    /** Returns whether the template itself, and not its image, has a command that checks the tasks' health. */
+    public boolean hasHealthCheck() {
+        return json.at("/ContainerSpec/Healthcheck/Test/0").asString("").startsWith("CMD");
+    }
+
     public Duration stopGracePeriod() {
         return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(0));
     }

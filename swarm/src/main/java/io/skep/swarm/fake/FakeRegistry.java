@@ -29,6 +29,11 @@ public final class FakeRegistry {
         responses.put(image, FakeResponse.ok(body));
     }
 
+    /** Answers from now on that there is no such image. */
+    public void removeImage(String image) {
+        responses.put(image, FakeResponse.error(404, "manifest unknown: manifest unknown"));
+    }
+
     /** Denies access to an image from now on. */
     public void denyImage(String image, String reason) {
         responses.put(image, FakeResponse.error(403, reason));

@@ -200,6 +200,11 @@ public final class FakeSwarm {
         return token.equals(token("manager")) ? "manager" : "worker";
     }
 
+    /** Makes the tasks of an image wait for a health check that never passes. */
+    public synchronized void staysUnhealthy(String image) {
+        tasks.setOutcome(image, "starting");
+    }
+
     /** Makes an image unavailable on every node. */
     public synchronized void lacks(String image) {
         tasks.setOutcome(image, "rejected");

@@ -128,12 +128,12 @@ final class FakeUpdates {
         return Optional.of(new Replacement(slot, task));
     }
 
-    /** Starts a slot's new task. Returns false if it has no node yet. */
+    /** Starts a slot's new task. Returns false if it has no node yet, or waits for its health check. */
     private boolean finish(JsonNode service, Replacement replacement, boolean startsFirst) {
         ObjectNode task = replacement.task();
         replacement.old().forEach(tasks::settle);
         tasks.start(task);
-        if (FakeTasks.awaitsNode(task)) {
+        if (FakeTasks.awaitsNode(task) || FakeTasks.state(task).equals("starting")) {
             return false;
         }
         task.remove(AWAITED);

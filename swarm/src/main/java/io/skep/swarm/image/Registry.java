@@ -4,15 +4,20 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up images in their registries through an engine. */
 public final class Registry {
+
+    /** The error codes of the distribution specification. The engine's status for them differs by version. */
+    private static final Pattern MISSING = Pattern.compile("manifest unknown|name unknown");
 
     private Registry() {}
 
@@ -29,9 +34,9 @@ public final class Registry {
 
         /**
          * The registry does not have the image, denied access or did not respond. {@code reason} names the engine and
-         * the cause.
+         * the cause. {@code isMissing} is true only if the registry said that it has no such image.
          */
-        record Unresolved(String reason) implements LookupResult {}
+        record Unresolved(String reason, boolean isMissing) implements LookupResult {}
     }
 
     /** Looks up an image in its registry through an engine, using the given credentials. */
@@ -45,7 +50,10 @@ public final class Registry {
                     response.path("Descriptor").path("digest").asString(""),
                     platforms.stream().filter(Platform::isKnown).distinct().toList());
         } catch (RemoteException e) {
-            return new LookupResult.Unresolved(ErrorText.of(e));
+            return new LookupResult.Unresolved(
+                    ErrorText.of(e),
+                    e instanceof EngineError error
+                            && MISSING.matcher(error.engineMessage()).find());
         }
     }
 

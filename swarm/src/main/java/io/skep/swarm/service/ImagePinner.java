@@ -7,6 +7,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,6 +20,7 @@ import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.placement.MissingImage;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
@@ -105,8 +107,18 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             return PinnedSpec.NONE;
         }
         return switch (Registry.lookUp(manager, image, auth(image, diagnostics))) {
-            case Registry.LookupResult.Unresolved(String reason) -> {
-                diagnostics.add(unresolvedWarning(image, reason));
+            case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
+                MissingImage missing = new MissingImage(image, ServiceSpec.of(desired.spec()));
+                if (isMissing
+                        && replacesImage(observed, image)
+                        && !mayBeSupplied()
+                        && missing.failsEveryTask(manager, context)) {
+                    diagnostics.add(Diagnostic.error(
+                                    "Image not found", describeResource() + ": " + missing.problem(reason) + ".")
+                            .withHint(missing.remedy()));
+                } else {
+                    diagnostics.add(unresolvedWarning(image, reason));
+                }
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
@@ -119,6 +131,18 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
             }
         };
+    }
+
+    private static boolean replacesImage(Observed observed, ImageName image) {
+        return observed instanceof Observed.Present(Entries values, var _)
+                && imageOf(values)
+                        .filter(running -> !running.withoutDigest().equals(image.withoutDigest()))
+                        .isPresent();
+    }
+
+    /** Returns whether the service waits for something that may push or load its image. The apply checks again after that. */
+    private boolean mayBeSupplied() {
+        return desired.dependencies().stream().anyMatch(dependency -> Kinds.isFromProvider(dependency.kind()));
     }
 
     /** Many Compose files ask to pull always. If a stack runs an archive's image, it has no digest that could have moved. */

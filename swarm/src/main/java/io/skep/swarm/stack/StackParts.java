@@ -2,6 +2,7 @@ package io.skep.swarm.stack;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.BlockType.Composite.Part;
+import io.skep.plans.core.diff.UnsetVariables;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -80,7 +81,7 @@ record StackParts(Mapping model, StackNames names, List<Resource> resources) {
                 .filter(resource -> resource.address().equals(address))
                 .findFirst()
                 .map(resource -> {
-                    Entries value = resource.spec();
+                    Entries value = UnsetVariables.unmark(resource).spec();
                     for (String output : type.outputs()) {
                         value = value.with(
                                 output,

@@ -130,13 +130,32 @@ public final class ServiceWarnings {
                     + " removal.",
             "Move the service with `docker service update`, or import it so that skep updates it too.");
 
+    public static final WarningType FIRST_START_VARIABLE = WarningType.hazard(
+            Risk.LOCKOUT,
+            "first-start-variable-changed",
+            "Database ignores the new value",
+            "The images of PostgreSQL, MySQL, MariaDB, MongoDB, RabbitMQ and others read their password, user and"
+                    + " database name only when the data directory is empty. This service keeps its volume, so the"
+                    + " apply succeeds, the database keeps the old values, and clients that use the new ones are locked out.",
+            "Make the change in the running database first, as with `ALTER ROLE name PASSWORD '...'` in PostgreSQL,"
+                    + " and then apply. If the database already has the new value, go ahead.");
+
+    public static final WarningType POSTGRES_MAJOR_VERSION = WarningType.hazard(
+            Risk.OUTAGE,
+            "postgres-major-version",
+            "PostgreSQL changes its major version",
+            "The image's tag names another major version of PostgreSQL, and the service keeps its volume. PostgreSQL"
+                    + " cannot read the files of another major version, so it does not start, or starts with an empty database.",
+            "Save the data with `pg_dumpall`, give the new version a new volume, and restore the dump there. If you have"
+                    + " already run `pg_upgrade` on the volume, go ahead.");
+
     public static final WarningType IMAGE_NOT_RESOLVED = WarningType.hazard(
                     Risk.OUTAGE,
                     "image-not-resolved",
                     "Cannot resolve image",
                     "The registry is unreachable, denies access or does not have the image, so skep cannot pin it"
                             + " to a digest. The swarm gets the name as written, and tasks start only on nodes that already"
-                            + " have the image.",
+                            + " have the image. If it is certain that neither the registry nor such a node has it, skep refuses instead.",
                     "Correct the name, or run `docker login`. If the nodes already have the image, set"
                             + " `resolve_image = \"never\"`, or add its archive to the engines' `preload`.")
             .outsidePlans();

@@ -68,6 +68,19 @@ class ComposeMergerTest {
     }
 
     @Test
+    void short_and_long_forms_of_a_key_are_merged() {
+        assertThat(merged("depends_on: [db]", "depends_on: { job: { condition: service_healthy } }"))
+                .isEqualTo("{depends_on: {db: {condition: service_started}, job: {condition: service_healthy}}}");
+        assertThat(merged("models: [a]", "models: { b: { model_var: B } }"))
+                .isEqualTo("{models: {a: {}, b: {model_var: B}}}");
+        assertThat(merged("gpus: all", "gpus: [{ count: 1 }]")).isEqualTo("{gpus: [{count: 1}]}");
+        assertThat(merged(
+                        "build: { ssh: [a=b], additional_contexts: [c=d], extra_hosts: [e=f] }",
+                        "build: { ssh: { g: h }, additional_contexts: { i: j }, extra_hosts: { k: l } }"))
+                .isEqualTo("{build: {ssh: {a: b, g: h}, additional_contexts: {c: d, i: j}, extra_hosts: [e:f, k:l]}}");
+    }
+
+    @Test
     void networks_are_merged_by_their_names() {
         assertThat(merged("networks: [a, b]", "networks: { b: { aliases: [x] }, c: }"))
                 .isEqualTo("{networks: {a: , b: {aliases: [x]}, c: }}");

@@ -10,6 +10,7 @@ import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PlannedOutputs;
 import io.skep.plans.core.diff.Provisioners;
+import io.skep.plans.core.diff.UnsetVariables;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DependencyOrder;
@@ -87,7 +88,11 @@ public final class Planner {
 
     private PlanInputs inputs(
             Topology topology, MovedResources moves, SortedMap<Address, Observed> observed, PlanOptions options) {
-        SortedMap<Address, Resource> desired = options.usesTopology() ? topology.resources() : new TreeMap<>();
+        SortedMap<Address, Resource> desired = new TreeMap<>();
+        if (options.usesTopology()) {
+            desired.putAll(topology.resources());
+            desired.replaceAll((_, resource) -> UnsetVariables.unmark(resource));
+        }
         return new PlanInputs(
                 desired,
                 moves.state(),
@@ -138,6 +143,12 @@ public final class Planner {
         Provisioners.check(
                         topology.directives(),
                         filter(changePlanner.changes(), selected).values())
+                .forEach(diagnostics::add);
+        filter(changePlanner.changes(), selected).values().stream()
+                .filter(Change::builds)
+                .flatMap(change -> Optional.ofNullable(topology.resources().get(change.address()))
+                        .flatMap(resource -> UnsetVariables.check(resource, inputs.storedSpec(change.address())))
+                        .stream())
                 .forEach(diagnostics::add);
         new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs)
                 .check(selected)

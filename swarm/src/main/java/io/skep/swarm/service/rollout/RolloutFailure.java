@@ -10,6 +10,7 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.logs.TaskOutput;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
+import io.skep.swarm.service.spec.JobRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,14 +51,27 @@ public final class RolloutFailure {
         return new ConvergenceException(reason + hint, status.outcome(), output);
     }
 
-    /** Returns the newest task that passes the test. After a rollback, a task that failed no longer has the current spec. */
+    /** Returns the newest task of this rollout that passes the test. The history also has the failures of earlier releases. */
     private static Optional<SwarmTask> lastTask(
             EngineReader manager, Optional<SwarmService> service, Predicate<SwarmTask> test)
             throws RemoteException, InterruptedException {
-        List<SwarmTask> tasks = service.isEmpty()
-                ? List.of()
-                : SwarmTask.ofService(manager, service.get().id());
+        List<SwarmTask> tasks = service.isEmpty() ? List.of() : candidates(manager, service.get());
         return tasks.stream().filter(test).max(Comparator.comparingLong(SwarmTask::version));
+    }
+
+    /** After a rollback, the tasks that failed no longer have the current spec. Only the last failure is surely one of them. */
+    private static List<SwarmTask> candidates(EngineReader manager, SwarmService service)
+            throws RemoteException, InterruptedException {
+        if (!service.updateState().startsWith("rollback")) {
+            return service.mode().isJob()
+                    ? JobRun.read(manager, service).tasks()
+                    : SwarmTask.upToDate(manager, service.id());
+        }
+        return SwarmTask.ofService(manager, service.id()).stream()
+                .filter(task -> taskError(task).isPresent())
+                .max(Comparator.comparingLong(SwarmTask::version))
+                .stream()
+                .toList();
     }
 
     private static Optional<String> lastTaskError(EngineReader manager, String name)

@@ -221,8 +221,8 @@ final class RolloutMonitor {
             return;
         }
         String taskName = describeTask(snapshot, task);
-        String status = task.error().isEmpty() ? task.state() : task.state() + ": " + task.error();
-        boolean reportable = task.runsAsDesired() || task.hasFailed() || task.isComplete();
+        String status = task.error().isEmpty() ? describeState(task) : task.state() + ": " + task.error();
+        boolean reportable = task.runsAsDesired() || isStarting(task) || task.hasFailed() || task.isComplete();
         if (!status.equals(states.put(task.id(), status)) && reportable) {
             progressListener.accept(taskName + " " + status);
         }
@@ -237,6 +237,18 @@ final class RolloutMonitor {
         if (task.isUnschedulable()) {
             unschedulableSince.putIfAbsent(taskName + ": " + task.error(), now);
         }
+    }
+
+    private static boolean isStarting(SwarmTask task) {
+        return task.shouldRun() && task.state().equals("starting");
+    }
+
+    /** Swarm keeps a task in the state "starting" until it is healthy. The spec does not show a health check of the image. */
+    private static String describeState(SwarmTask task) {
+        return isStarting(task)
+                ? "starting, and waiting for its health check to pass"
+                        + (task.template().hasHealthCheck() ? "" : ", if it has one")
+                : task.state();
     }
 
     private String defaultOutcome() {
@@ -255,7 +267,7 @@ final class RolloutMonitor {
             snapshot.tasks().stream()
                     .filter(task ->
                             !task.runsAsDesired() && !task.desiredState().equals("shutdown"))
-                    .forEach(task -> states.add(describeTask(snapshot, task) + ": " + task.state()));
+                    .forEach(task -> states.add(describeTask(snapshot, task) + ": " + describeState(task)));
             reasons.addAll(states);
         }
         String details = Wording.list(reasons, MAX_REASONS, "; ");

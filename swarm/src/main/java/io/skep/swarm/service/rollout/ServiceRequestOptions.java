@@ -14,6 +14,7 @@ import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
+import io.skep.swarm.service.placement.MissingImage;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
@@ -60,7 +61,12 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                                         Values.text(image.withDigest(digest).text())),
                         auth);
             }
-            case Registry.LookupResult.Unresolved(String reason) -> {
+            case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
+                MissingImage missing = new MissingImage(image, service);
+                if (isMissing && missing.failsEveryTask(manager, context)) {
+                    throw new RemoteException(address + ": " + missing.problem(reason), false)
+                            .advising(NextStep.manual(missing.remedy()));
+                }
                 context.progress("warning: image " + image.text()
                         + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
                 yield new ServiceRequestOptions(spec, auth);

@@ -67,6 +67,7 @@ public final class ServiceDocument {
         ObjectNode task = current.withObjectProperty("TaskTemplate");
         JsonNode formerTask = task.deepCopy();
         ObjectNode container = task.withObjectProperty("ContainerSpec");
+        SwarmTemplates.unescape(container);
         ContainerMapper.write(container, spec);
         FileMapper.writeCredentialSpec(
                 container, ServiceSpec.of(spec), references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
@@ -80,6 +81,7 @@ public final class ServiceDocument {
             // The engine refuses a swap limit without a memory limit.
             resources.remove("SwapBytes");
         }
+        SwarmTemplates.escape(container);
         UnorderedLists.keepOrder(formerTask, task);
         ForcedUpdates.write(current, spec);
         writeRollout(current, spec, "update", "UpdateConfig");
@@ -101,8 +103,10 @@ public final class ServiceDocument {
             Map<String, String> networkNames,
             Map<String, String> contentReferences) {
         ObservedValues values = new ObservedValues();
-        JsonNode spec = ScheduleMapper.read(service.path("Spec"), ServiceSpec.of(reference), values);
+        JsonNode spec = ScheduleMapper.read(service.path("Spec"), ServiceSpec.of(reference), values)
+                .deepCopy();
         JsonNode task = spec.path("TaskTemplate");
+        SwarmTemplates.unescape(task.path("ContainerSpec"));
         ContainerMapper.read(task.path("ContainerSpec"), reference, values);
         FileMapper.read(task.path("ContainerSpec"), contentReferences, values);
         FileMapper.readCredentialSpec(task.path("ContainerSpec"), contentReferences, values);

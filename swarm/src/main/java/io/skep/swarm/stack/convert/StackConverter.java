@@ -3,6 +3,7 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.diff.UnsetVariables;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -51,7 +52,10 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
         });
         new ContainerNames(stack, resources).reportUnresolved();
         stack.unsupportedKeys().flush();
-        return resources;
+        List<String> unset = stack.reader().unsetVariables(spec.sensitiveNames(), stack.variables());
+        return resources.stream()
+                .map(resource -> UnsetVariables.mark(resource, unset))
+                .toList();
     }
 
     /** Returns the networks that services attach to, each with its definition in the file. */

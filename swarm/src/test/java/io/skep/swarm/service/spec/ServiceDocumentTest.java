@@ -15,6 +15,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -95,6 +97,57 @@ class ServiceDocumentTest {
     @Test
     void round_trips_a_spec() {
         assertThat(read(patch(EngineJson.object(), REDIS_SPEC), REDIS_SPEC)).isEqualTo(REDIS_SPEC);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{{ title }} - links",
+                "a{{b",
+                "{{}}",
+                "{{ .Title }}",
+                "{{{x}}}",
+                "{{ $labels.job }}",
+                "{{end}}",
+                "{{ index }}",
+                "{{.Node.Hostname}} {{ user }}",
+                "{{if .Task.Slot}}",
+                "{{\"a\":1}}",
+                "{{.Node.Name}}"
+            })
+    void a_value_that_is_no_template_is_escaped_and_read_back(String text) {
+        Entries spec =
+                REDIS_SPEC.with("env", Values.textEntries(Map.of("A", text))).with("hostname", Values.text(text));
+        String escaped = text.replace("{{", "{{\"{{\"|print}}");
+
+        ObjectNode document = patch(patch(EngineJson.object(), spec), spec);
+
+        assertThat(document.at("/TaskTemplate/ContainerSpec/Env/0").asString()).isEqualTo("A=" + escaped);
+        assertThat(document.at("/TaskTemplate/ContainerSpec/Hostname").asString())
+                .isEqualTo(escaped);
+        assertThat(read(document, spec)).isEqualTo(spec);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{{.Node.Hostname}}-{{ .Task.Slot }}",
+                "{{index .Service.Labels \"a.b\"}}",
+                "{{\"{{\"}} x }}",
+                "{{- if eq .Task.Slot \"1\" -}}a{{else}}b{{end}}",
+                "{{with .Node}}{{.ID}}{{end}}",
+                "{{/* note */}}",
+                "a}}",
+                "{{range $k, $v := .Service.Labels}}{{$k}}{{end}}",
+                "{{.Task.ID | printf `%.5s`}}"
+            })
+    void a_template_is_left_for_the_swarm(String text) {
+        Entries spec = REDIS_SPEC.with("env", Values.textEntries(Map.of("A", text)));
+
+        ObjectNode document = patch(EngineJson.object(), spec);
+
+        assertThat(document.at("/TaskTemplate/ContainerSpec/Env/0").asString()).isEqualTo("A=" + text);
+        assertThat(read(document, spec)).isEqualTo(spec);
     }
 
     @Test

@@ -6,12 +6,17 @@ import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.message.DiagnosticsView;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.rules.MovingTags;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Renders the end of a plan, which stands right above the question: the impact, the warnings and the totals. */
 public final class PlanConclusion {
     private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
     private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
+
+    private static final int MAX_SERVICES = 5;
 
     private PlanConclusion() {}
 
@@ -21,7 +26,7 @@ public final class PlanConclusion {
         String accepted = detail == PlanDetail.FULL ? acceptances(plan, style) : "";
         String warnings = diagnostics.warningsOf(plan);
         if (plan.isEmpty()) {
-            return accepted + warnings + style.bold(style.green(NO_CHANGES)) + "\n";
+            return accepted + warnings + style.bold(style.green(NO_CHANGES)) + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             return accepted
                     + warnings
@@ -40,6 +45,16 @@ public final class PlanConclusion {
         return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
                 ? REFRESH_ONLY
                 : "Plan: " + PlanSummary.of(plan).plannedText() + ".";
+    }
+
+    private static String movingTags(Plan plan, TextWidth width) {
+        List<String> services = MovingTags.fromStored(plan.metadata().forecasts());
+        return services.isEmpty()
+                ? ""
+                : width.wrapMessage(
+                        "skep did not look for a newer \"latest\" image for "
+                                + Wording.list(services, MAX_SERVICES, ", ")
+                                + ". To deploy one, set `pull_policy: always` in the Compose file, or `resolve_image = \"always\"` in the topology.\n");
     }
 
     private static String acceptances(Plan plan, AnsiStyle style) {

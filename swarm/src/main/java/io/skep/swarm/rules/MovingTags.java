@@ -1,0 +1,74 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.spec.ImagePolicy;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Records the services that stay on one digest of the tag {@code latest}. A plan asks no registry about them, so a plan without
+ * changes says why a new image is not deployed.
+ */
+public final class MovingTags implements PlanCheck {
+    private static final String FORECAST = "moving_tags";
+
+    /** The services that name the tag without a digest. A planned spec no longer tells who added its digest. */
+    private record Unfollowed(Set<String> names) {}
+
+    /** Returns the names of the services that a plan has recorded. */
+    public static List<String> fromStored(Entries forecasts) {
+        return Values.textsOf(forecasts, FORECAST);
+    }
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        return List.of();
+    }
+
+    @Override
+    public Optional<Record> survey(ReadContext context, SurveyScope scope) {
+        Set<String> names = new TreeSet<>();
+        scope.desired().apply(Kinds.SERVICE).forEach((address, spec) -> {
+            if (isUnfollowed(context, ServiceSpec.of(spec))) {
+                names.add(ObjectNames.dockerName(address));
+            }
+        });
+        return names.isEmpty() ? Optional.empty() : Optional.of(new Unfollowed(names));
+    }
+
+    private static boolean isUnfollowed(ReadContext context, ServiceSpec spec) {
+        return spec.resolveImage().is(ImagePolicy.CHANGED)
+                && spec.plainImage()
+                        .map(ImageName::new)
+                        .filter(image -> !image.hasDigest() && image.tag().equals("latest"))
+                        .filter(image -> context.preloadStatus(image.text()) == PreloadStatus.NOT_PRELOADED)
+                        .isPresent();
+    }
+
+    @Override
+    public Entries forecast(PlanContext context) {
+        Set<String> unfollowed =
+                context.survey(Unfollowed.class).map(Unfollowed::names).orElse(Set.of());
+        List<String> pinned = context.survey(SwarmSurvey.class).stream()
+                .flatMap(survey -> survey.services().stream())
+                .filter(service -> unfollowed.contains(service.name()) && new ImageName(service.image()).hasDigest())
+                .map(SwarmService::name)
+                .sorted()
+                .toList();
+        return pinned.isEmpty() ? Entries.NONE : Entries.NONE.with(FORECAST, Values.texts(pinned));
+    }
+}
