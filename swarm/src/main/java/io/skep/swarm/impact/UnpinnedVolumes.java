@@ -7,6 +7,11 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.HclLiterals;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -15,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Warns when a plan creates a service whose only task keeps data in a local volume, and nothing ties that task to one
@@ -34,7 +40,7 @@ public final class UnpinnedVolumes implements PlanCheck {
             ServiceSpec service = ServiceSpec.of(create.after());
             List<String> volumes = writableVolumes(service);
             if (!volumes.isEmpty() && hasOneTask(service) && mayMove(context, service)) {
-                warnings.add(warning(context, address, volumes));
+                warnings.add(warning(context, address, volumes, stackOf(address, create.after())));
             }
         }
         return warnings;
@@ -67,14 +73,34 @@ public final class UnpinnedVolumes implements PlanCheck {
                 && new PlannedSwarm(context).capacities(placement).size() > 1;
     }
 
-    private static Diagnostic warning(PlanContext context, Address service, List<String> volumes) {
+    private static Diagnostic warning(
+            PlanContext context, Address service, List<String> volumes, Optional<String> stack) {
         return VolumeWarnings.NOT_PINNED
                 .about(
                         service,
                         context.describe(service) + " writes to " + new LocalVolumes(volumes)
                                 + ", and can run on several nodes. If its task moves, it starts without that data.")
-                .withHint(
-                        "Declare the volume on one host, where skep then keeps the service: `volume \"data\" { name = "
-                                + HclLiterals.string(volumes.getFirst()) + "  host = host.NAME }`.");
+                .withHint("Declare each volume on one host, where skep then keeps the service: "
+                        + volumes.stream().map(name -> declaration(name, stack)).collect(Collectors.joining(", "))
+                        + ".");
+    }
+
+    /** Returns the block to paste. It refers to a stack's own volume by its key. */
+    private static String declaration(String name, Optional<String> stack) {
+        Optional<String> owner = stack.filter(label -> name.startsWith(label + "_"));
+        String key = owner.map(label -> name.substring(label.length() + 1)).orElse(name);
+        String value = owner.filter(_ -> ValuePrinter.isIdentifier(key))
+                .map(label -> "stack." + label + ".volumes." + key + ".name")
+                .orElse(HclLiterals.string(name));
+        String label = key.replaceAll("[^\\w-]", "-").replaceFirst("^(?![A-Za-z])", "data-");
+        return "`volume \"" + label + "\" { name = " + value + "  host = host.NAME }`";
+    }
+
+    /** Returns the name of a service's stack, unless that is in a module, where a reference has another form. */
+    private static Optional<String> stackOf(Address service, Entries spec) {
+        return OpaqueValues.entry(spec.get("labels"), StackNames.NAMESPACE_LABEL) instanceof Value.Text(String name)
+                        && service.module().isEmpty()
+                ? Optional.of(name)
+                : Optional.empty();
     }
 }

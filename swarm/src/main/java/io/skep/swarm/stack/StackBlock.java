@@ -21,35 +21,18 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.ComposeFiles;
-import io.skep.swarm.compose.ComposeNormalizer;
-import io.skep.swarm.compose.ComposeReader;
-import io.skep.swarm.compose.ComposeSchema;
-import io.skep.swarm.compose.ComposeVariables;
-import io.skep.swarm.compose.DeployDifferences;
-import io.skep.swarm.compose.FilePaths;
 import io.skep.swarm.compose.SensitiveMarks;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.UnknownMarks;
-import io.skep.swarm.compose.UnknownPlaces;
-import io.skep.swarm.compose.yaml.YamlNode.Entry;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSchema;
-import io.skep.swarm.stack.convert.PortsConverter;
-import io.skep.swarm.stack.convert.ServiceKeys;
-import io.skep.swarm.stack.convert.StackConverter;
+import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.stack.convert.StackModel;
 import io.skep.swarm.stack.convert.StackSpec;
-import io.skep.swarm.stack.convert.UnsupportedKeys;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -96,7 +79,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                     Attribute.optional(
                                     "build",
                                     new Type.Bool(),
-                                    "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes.")
+                                    "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes. Default: true with an adapt block.")
                             .assumedIfUnknown(),
                     Attribute.optional(
                                     "build_host",
@@ -113,9 +96,10 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                             "The resolve_image of the services that have no pull_policy. Default: \"changed\"."),
                     Attribute.optional(
                             "wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."))
-            .withBlock("update", false, false, ServiceSchema.STACK_UPDATE);
+            .withBlock("update", false, false, ServiceSchema.STACK_UPDATE)
+            .withBlock("adapt", false, false, Adaptation.SCHEMA);
 
-    private static final SpecReader<StackSpec> READER = SpecReader.of(StackSpec.class, SCHEMA);
+    static final SpecReader<StackSpec> READER = SpecReader.of(StackSpec.class, SCHEMA);
 
     @Override
     public String name() {
@@ -179,15 +163,20 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     }
 
     private static List<Resource> loadChecked(EvaluatedBlock block) {
+        return block.body().get("adapt") instanceof Value.Nothing
+                ? loadWithMarks(block)
+                : new AdaptedLoad(block, StackBlock::loadWithMarks).resources();
+    }
+
+    private static List<Resource> loadWithMarks(EvaluatedBlock block) {
         SensitiveMarks marks = new SensitiveMarks(true);
         UnknownMarks unknowns = new UnknownMarks(marks);
         Diagnostics diagnostics = new Diagnostics();
-        List<Resource> resources = load(block.withDiagnostics(diagnostics), marks, unknowns);
+        List<Resource> resources = new StackReader(block.withDiagnostics(diagnostics), marks, unknowns).resources();
         diagnostics.forEach(
                 diagnostic -> block.diagnostics().add(alsoAbout(block.address(), unknowns.explain(diagnostic))));
         if (marks.isUsed() && !diagnostics.hasErrors()) {
-            SensitiveMarks none = new SensitiveMarks(false);
-            List<Resource> expected = load(block.withDiagnostics(new Diagnostics()), none, new UnknownMarks(none));
+            List<Resource> expected = StackReader.quiet(block).resources();
             checkSubstitutions(resources, expected, block, unknowns);
         }
         return block.diagnostics().hasErrors() && marks.isUsed() ? List.of() : resources;
@@ -217,7 +206,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                 block.range(),
                 new Diagnostics(),
                 block.files()));
-        return new IgnoredServiceFields(names(block), SCHEMA, block.diagnostics(), range)
+        return new IgnoredServiceFields(StackReader.quiet(block).names(), SCHEMA, block.diagnostics(), range)
                 .resolve(entries, resources, ofAllProfiles);
     }
 
@@ -228,9 +217,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
 
     @Override
     public Map<String, Map<String, Part>> parts(EvaluatedBlock block, List<Resource> resources) {
-        SensitiveMarks none = new SensitiveMarks(false);
-        StackModel stack = read(block.withDiagnostics(new Diagnostics()), none, new UnknownMarks(none))
-                .orElseThrow();
+        StackModel stack = StackReader.quiet(block).model().orElseThrow();
         return new StackParts(stack.model(), stack.names(), resources).bySection();
     }
 
@@ -255,105 +242,6 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     @Override
     public boolean isMain(Address resource) {
         return resource.is(Kinds.SERVICE);
-    }
-
-    private static StackNames names(EvaluatedBlock block) {
-        return new StackNames(
-                READER.read(block.body()).name() instanceof Value.Text(String name)
-                        ? Address.of(block.address().kind(), name)
-                        : block.address());
-    }
-
-    private static List<Resource> load(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unknowns) {
-        StackSpec spec = READER.read(block.body());
-        return read(block, marks, unknowns)
-                .map(stack -> new StackConverter(
-                                stack,
-                                block,
-                                spec,
-                                FilePaths.directoryOf(
-                                        composePaths(spec.compose()).getFirst()))
-                        .convert())
-                .orElse(List.of());
-    }
-
-    private static Optional<StackModel> read(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unknowns) {
-        StackSpec spec = READER.read(block.body());
-        SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
-        List<String> paths = composePaths(spec.compose());
-        if (paths.isEmpty()) {
-            block.diagnostics()
-                    .error(
-                            "Incorrect value type",
-                            "\"compose\" must be a file path or a list of file paths"
-                                    + (OpaqueValues.containsSecret(spec.compose())
-                                            ? ", and cannot be sensitive."
-                                            : "."),
-                            composeLocation);
-            return Optional.empty();
-        }
-        SensitiveAttributes.reject(block, "name", spec.name());
-        SensitiveAttributes.reject(block, "sensitive", block.body().get("sensitive"));
-        if (OpaqueValues.containsUnknown(spec.name())) {
-            block.diagnostics()
-                    .error(
-                            "Value not known until apply",
-                            "The name of " + block.address()
-                                    + " is known only after apply, but its resources are named after it.",
-                            block.sourceRanges().getOrDefault("name", block.range()));
-        }
-        Value environment = spec.environment();
-        if (!(environment instanceof Entries) && OpaqueValues.containsUnknown(environment)) {
-            block.diagnostics()
-                    .add(Diagnostic.error(
-                                    "Value not known until apply",
-                                    "The environment of " + block.address()
-                                            + " is unknown as a whole until apply, but skep needs the names of its variables to plan the stack.",
-                                    block.sourceRanges().getOrDefault("environment", block.range()))
-                            .withHint("Write the map out, with such values inside it."));
-            return Optional.empty();
-        }
-        ComposeReader reader = new ComposeReader(
-                block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
-        ComposeVariables variables = reader.withDotEnv(
-                new ComposeVariables(environment, block.files().environment(), Map.of(), marks, unknowns),
-                spec.sensitiveNames(),
-                FilePaths.directoryOf(paths.getFirst()),
-                composeLocation);
-        Mapping merged = new ComposeFiles(reader).load(paths, variables, composeLocation);
-        Diagnostics misplaced = new Diagnostics();
-        new UnknownPlaces(unknowns, misplaced).check(merged);
-        if (misplaced.hasErrors()) {
-            misplaced.forEach(block.diagnostics()::add);
-            return Optional.empty();
-        }
-        Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences()).normalize(merged);
-        ComposeSchema.validate(model, ServiceKeys.all(), block.diagnostics());
-        if (!block.diagnostics().hasErrors()
-                && Stream.of("services", "secrets", "configs").noneMatch(model.entries()::containsKey)) {
-            block.diagnostics()
-                    .error(
-                            "Empty Compose file",
-                            "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.",
-                            model.range());
-        }
-        if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
-            return Optional.empty();
-        }
-        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(spec.strict().is(true), block.diagnostics());
-        StackModel stack = new StackModel(
-                withActiveProfiles(model, spec.profiles().known()), names(block), variables, reader, unsupportedKeys);
-        return Optional.of(stack);
-    }
-
-    private static List<String> composePaths(Value compose) {
-        List<Value> values = compose instanceof Items(var items) ? items : List.of(compose);
-        List<String> paths = values.stream()
-                .flatMap(path -> path instanceof Value.Text(String text)
-                        ? Optional.of(new FilePaths("").rebase(text)).stream()
-                        : Optional.<String>empty().stream())
-                .toList();
-        return paths.size() == values.size() ? paths : List.of();
     }
 
     /**
@@ -406,22 +294,5 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                         block.sourceRanges().getOrDefault("environment", block.range()))
                 .withHint("Use the variable only inside values, and write a command as a list."
                         + " If it is no secret, pass it with nonsensitive(...).");
-    }
-
-    /**
-     * Returns the model without the services whose profiles are not active. A service without profiles stays.
-     *
-     * @param active the active profiles; {@code *} activates all
-     */
-    private static Mapping withActiveProfiles(Mapping model, Collection<String> active) {
-        SequencedMap<String, Entry> enabled = new LinkedHashMap<>();
-        Mapping services = model.mapping("services");
-        services.entries().forEach((name, entry) -> {
-            List<String> profiles = entry.value() instanceof Mapping service ? service.texts("profiles") : List.of();
-            if (profiles.isEmpty() || active.contains("*") || profiles.stream().anyMatch(active::contains)) {
-                enabled.put(name, entry);
-            }
-        });
-        return services.entries().isEmpty() ? model : model.with("services", new Mapping(enabled, services.range()));
     }
 }

@@ -92,6 +92,15 @@ public final class StackWarnings {
             "Use the alternative that the warning names, or remove the key. Accept the warning if the file also"
                     + " serves `docker compose` and the service works without the setting.");
 
+    public static final WarningType PASSWORD_IN_CLEAR = WarningType.hazard(
+            Risk.EXPOSURE,
+            "compose-password-in-clear",
+            "Password cannot be hidden",
+            "A stack with an `adapt` block hides the variables that seem to be passwords. This one is not a literal"
+                    + " value alone on its line, or it is used where skep must interpret it, as in a name or a port.",
+            "Add the variable to the stack's `sensitive`, and the plan says what to change. If it is no password, set"
+                    + " it in the stack's `environment`, or accept the warning.");
+
     public static final WarningType DIFFERS_FROM_STACK_DEPLOY = WarningType.notice(
             "differs-from-stack-deploy",
             "Differs from docker stack deploy",

@@ -1,19 +1,24 @@
 package io.skep.cli.starter;
 
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.files.ReferencedFiles;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.stack.adapt.AdaptedStack;
-import io.skep.swarm.stack.adapt.AdaptedStack.HostPath;
-import io.skep.swarm.stack.adapt.SiteRequest;
-import io.skep.swarm.stack.adapt.StackAdapter;
+import io.skep.swarm.stack.adapt.DataGroup;
+import io.skep.swarm.stack.adapt.DataGroup.HostPath;
+import io.skep.swarm.stack.propose.AdaptedStack;
+import io.skep.swarm.stack.propose.SiteRequest;
+import io.skep.swarm.stack.propose.StackAdapter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 
-/** Writes a topology for a Compose project, and the override file that it needs. Overwrites no file, and contacts no host. */
+/** Writes a topology for a Compose project, or adds the project to one. Overwrites no file, and contacts no host. */
 public record ComposeStarter(Path directory, Map<String, String> environment) {
 
     /**
@@ -23,39 +28,108 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
      * @param notes what differs from the Compose file
      * @param tasks what the user must do for the application to work
      */
-    public record StarterReport(List<String> files, List<String> contents, List<String> notes, List<String> tasks) {}
+    public record StarterReport(String file, List<String> contents, List<String> notes, List<String> tasks) {}
 
-    /** Writes the files, or none if it fails with {@link UserError}. */
-    public StarterReport write(
-            String topologyFile, List<String> composeFiles, List<String> sites, List<StarterHost> hosts) {
-        AdaptedStack stack = StackAdapter.adapt(
-                new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()),
-                composeFiles,
-                sites.stream().map(SiteRequest::parse).toList(),
-                hosts.getFirst().mtu());
+    /** Writes a first topology, or nothing if it fails with {@link UserError}. */
+    public StarterReport write(String file, List<String> composeFiles, List<String> sites, List<StarterHost> hosts) {
+        StarterHost proxyHost = hosts.getFirst();
+        AdaptedStack stack = adapt(composeFiles, sites, proxyHost.mtu());
         StarterTopology topology = new StarterTopology(stack, hosts);
-        Map<String, String> texts = new LinkedHashMap<>();
-        texts.put(topologyFile, GeneratedFiles.format(topologyFile, topology.text()));
-        stack.override().ifPresent(file -> texts.put(file.name(), file.text()));
+        writeNew(file, topology.text());
 
-        GeneratedFiles files = new GeneratedFiles(directory);
-        texts.keySet().forEach(files::requireAbsent);
-        texts.forEach(files::write);
-        return new StarterReport(
-                List.copyOf(texts.keySet()),
-                contents(stack, topology, hosts),
-                stack.notes(),
-                tasks(stack, topology, hosts.getFirst()));
-    }
-
-    private static List<String> contents(AdaptedStack stack, StarterTopology topology, List<StarterHost> hosts) {
         List<String> contents = new ArrayList<>();
         contents.add("the stack " + stack.name() + " on " + Wording.count(hosts.size(), "host")
                 + " with a firewall, including "
                 + Wording.count(hosts.stream().filter(StarterHost::isManager).count(), "manager"));
-        stack.sites()
-                .forEach(site -> contents.add("the site " + site.domain() + " on "
-                        + hosts.getFirst().label() + ", served by " + site.service() + ":" + site.port()));
+        contents.addAll(siteContents(stack, proxyHost));
+        contents.addAll(dataContents(topology));
+        List<String> tasks = new ArrayList<>();
+        if (proxyHost.isInCloud()) {
+            tasks.add(
+                    "Check the location in the driver blocks, and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
+        }
+        tasks.addAll(copyTasks(topology));
+        tasks.addAll(dnsTasks(stack, proxyHost.address().orElse("the address that apply prints")));
+        return new StarterReport(file, contents, stack.notes(), tasks);
+    }
+
+    /**
+     * Adds the project to the directory's topology in a file of its own. Returns empty if there is no topology.
+     *
+     * @param requestedFile the file to write, instead of one that is named after the stack
+     */
+    public Optional<StarterReport> add(
+            Optional<String> requestedFile, List<String> composeFiles, List<String> sites, List<BlockType> types) {
+        return ExistingTopology.in(directory, types).map(existing -> {
+            AdaptedStack stack = adapt(composeFiles, sites, existing.mtu());
+            return add(existing, stack, requestedFile.orElse(stack.name() + ".hcl"));
+        });
+    }
+
+    private StarterReport add(ExistingTopology existing, AdaptedStack stack, String file) {
+        if (existing.labels("stack").contains(stack.name())) {
+            throw new UserError("The topology already has the stack " + stack.name()
+                    + ". After an edit of its Compose file, run: skep apply\nIf this is another application, give "
+                    + stack.composeFiles().getFirst() + " a top-level \"name\" of its own.");
+        }
+        List<StarterHost> hosts = existing.hosts();
+        StarterTopology topology = new StarterTopology(stack, hosts);
+        String text = topology.additionTo(existing);
+        writeNew(file, text);
+
+        List<String> contents = new ArrayList<>(List.of("the stack " + stack.name() + " on the topology's hosts"));
+        List<String> tasks = new ArrayList<>();
+        if (text.contains("host." + ExistingTopology.UNKNOWN_HOST)) {
+            tasks.add("In " + file + ", replace host." + ExistingTopology.UNKNOWN_HOST + " with one of your hosts.");
+        }
+        Optional<Block> proxy = existing.proxy();
+        if (proxy.isPresent()) {
+            stack.sites()
+                    .forEach(site -> tasks.add(
+                            "Add this line to the sites of " + proxy.get().title() + " in "
+                                    + proxy.get().range().file() + ":\n    " + topology.siteEntry(site)));
+        } else if (!stack.sites().isEmpty()) {
+            contents.addAll(siteContents(stack, hosts.getFirst()));
+            tasks.add(firewallTask("the firewall of " + hosts.getFirst().label(), StarterTopology.PROXY_PORTS));
+        }
+        if (!stack.publicPorts().isEmpty()) {
+            tasks.add(firewallTask("each host's firewall", stack.publicPorts()));
+        }
+        topology.placement().forEach((group, host) -> {
+            if (!group.paths().isEmpty()) {
+                tasks.add("Add this label to the swarm block of " + host.label() + ":\n    labels = { "
+                        + DataGroup.filesLabel(stack.name()) + " = \"true\" }");
+            }
+        });
+        contents.addAll(dataContents(topology));
+        tasks.addAll(copyTasks(topology));
+        tasks.addAll(dnsTasks(stack, "the proxy's host"));
+        return new StarterReport(file, contents, stack.notes(), tasks);
+    }
+
+    private AdaptedStack adapt(List<String> composeFiles, List<String> sites, OptionalInt mtu) {
+        return StackAdapter.adapt(
+                new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()),
+                composeFiles,
+                sites.stream().map(SiteRequest::parse).toList(),
+                mtu);
+    }
+
+    private void writeNew(String file, String text) {
+        GeneratedFiles files = new GeneratedFiles(directory);
+        files.requireAbsent(file);
+        files.write(file, GeneratedFiles.format(file, text));
+    }
+
+    private static List<String> siteContents(AdaptedStack stack, StarterHost proxyHost) {
+        return stack.sites().stream()
+                .map(site -> "the site " + site.domain() + " on " + proxyHost.label() + ", served by " + site.service()
+                        + ":" + site.port())
+                .toList();
+    }
+
+    private static List<String> dataContents(StarterTopology topology) {
+        List<String> contents = new ArrayList<>();
         topology.placement().forEach((group, host) -> {
             if (!group.volumes().isEmpty()) {
                 contents.add("the " + Wording.plural(group.volumes().size(), "volume") + " "
@@ -69,12 +143,13 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         return contents;
     }
 
-    private static List<String> tasks(AdaptedStack stack, StarterTopology topology, StarterHost proxyHost) {
+    private static String firewallTask(String firewall, List<String> ports) {
+        return "Add this line to " + firewall + ", and the ports to a cloud driver's open_ports:\n    allow { ports = "
+                + StarterTopology.list(ports) + " }";
+    }
+
+    private static List<String> copyTasks(StarterTopology topology) {
         List<String> tasks = new ArrayList<>();
-        if (proxyHost.isInCloud()) {
-            tasks.add(
-                    "Check the location in the driver blocks, and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
-        }
         topology.placement()
                 .forEach((group, host) -> group.paths().stream()
                         .filter(path -> !path.startsEmpty())
@@ -83,9 +158,12 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
                                                 "Stop what writes to " + local + ", and copy it with its owners to ")
                                         .orElse("Provide ")
                                 + path.path() + " on " + host.label() + ". Its service cannot start without it.")));
-        stack.sites()
-                .forEach(site -> tasks.add("Point the DNS record of " + site.domain() + " at "
-                        + proxyHost.address().orElse("the address that apply prints") + "."));
         return tasks;
+    }
+
+    private static List<String> dnsTasks(AdaptedStack stack, String address) {
+        return stack.sites().stream()
+                .map(site -> "Point the DNS record of " + site.domain() + " at " + address + ".")
+                .toList();
     }
 }

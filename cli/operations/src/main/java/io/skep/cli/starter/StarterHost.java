@@ -49,6 +49,11 @@ public final class StarterHost {
                 .toList();
     }
 
+    /** Returns a host that a topology already has. */
+    static StarterHost declared(String label, boolean isManager) {
+        return new StarterHost(label, isManager, Optional.empty(), Optional.empty());
+    }
+
     private static String numbered(int index) {
         return "node-" + (index + 1);
     }

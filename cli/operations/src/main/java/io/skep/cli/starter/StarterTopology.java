@@ -2,21 +2,25 @@ package io.skep.cli.starter;
 
 import io.skep.drivers.generic.inventory.HostBlockLabels;
 import io.skep.plans.text.value.HclLiterals;
-import io.skep.swarm.stack.adapt.AdaptedStack;
-import io.skep.swarm.stack.adapt.AdaptedStack.DataGroup;
-import io.skep.swarm.stack.adapt.AdaptedStack.HostPath;
+import io.skep.swarm.stack.adapt.Adaptation;
+import io.skep.swarm.stack.adapt.DataGroup;
+import io.skep.swarm.stack.adapt.DataGroup.HostPath;
+import io.skep.swarm.stack.propose.AdaptedStack;
+import io.skep.swarm.stack.propose.AdaptedStack.ServedSite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the text of the topology that deploys an adapted Compose project. The first host runs the proxy. */
 final class StarterTopology {
-    private static final List<String> PROXY_PORTS = List.of("80", "443");
+    static final List<String> PROXY_PORTS = List.of("80", "443");
 
     private final AdaptedStack stack;
     private final List<StarterHost> hosts;
@@ -42,8 +46,7 @@ final class StarterTopology {
     /** Returns the topology, unformatted. */
     String text() {
         List<String> blocks = new ArrayList<>();
-        blocks.add("# Deploys " + stack.composeFiles().getFirst()
-                + " on a swarm. After an edit of either file, run `skep apply`.\n");
+        blocks.add(heading());
         if (hosts.getFirst().isInCloud()) {
             blocks.add("""
                     variable "ssh_from" {
@@ -64,11 +67,28 @@ final class StarterTopology {
         if (!stack.sites().isEmpty()) {
             blocks.add(proxy());
         }
-        blocks.addAll(data());
+        blocks.addAll(data(Set.of()));
         if (hosts.getFirst().address().isEmpty()) {
             blocks.add("output \"address\" {\nvalue = host." + hosts.getFirst().label() + ".address\n}\n");
         }
         return String.join("\n", blocks);
+    }
+
+    /** Returns a file that adds the stack and its data to a topology, unformatted. It has a proxy only if that has none. */
+    String additionTo(ExistingTopology existing) {
+        List<String> blocks = new ArrayList<>(List.of(heading(), stack()));
+        if (!stack.sites().isEmpty() && existing.proxy().isEmpty()) {
+            blocks.add(proxy());
+        }
+        Set<String> usedLabels = new TreeSet<>(existing.labels("volume"));
+        usedLabels.addAll(existing.labels("directory"));
+        blocks.addAll(data(usedLabels));
+        return String.join("\n", blocks);
+    }
+
+    private String heading() {
+        return "# Deploys " + stack.composeFiles().getFirst()
+                + " on a swarm. After an edit of either file, run `skep apply`.\n";
     }
 
     private String host(StarterHost host) {
@@ -80,27 +100,16 @@ final class StarterTopology {
                 .anyMatch(entry ->
                         entry.getValue().equals(host) && !entry.getKey().paths().isEmpty());
         String swarm = hasFiles
-                ? "swarm {\n" + role + "\nlabels = { " + AdaptedStack.filesLabel(stack.name()) + " = \"true\" }\n}\n"
+                ? "swarm {\n" + role + "\nlabels = { " + DataGroup.filesLabel(stack.name()) + " = \"true\" }\n}\n"
                 : "swarm { " + role + " }\n";
         String firewall = ports.isEmpty() ? "firewall {}\n" : "firewall {\nallow { ports = " + list(ports) + " }\n}\n";
         return "host \"" + host.label() + "\" {\n" + host.driverBlock(ports) + "engine {}\n" + swarm + firewall + "}\n";
     }
 
     private String stack() {
-        StringBuilder text =
-                new StringBuilder("stack \"" + stack.name() + "\" {\ncompose = " + list(stack.composeFiles()) + "\n");
-        if (stack.builds()) {
-            text.append("build = true\n");
-        }
-        if (!stack.sensitive().isEmpty()) {
-            text.append("\n# Plans and states hold only a digest of these variables.\nsensitive = "
-                    + list(stack.sensitive()) + "\n");
-        }
-        if (stack.differsFromStackDeploy()) {
-            text.append(
-                    "\naccept_warnings = { differs-from-stack-deploy = \"The file was written for docker compose.\" }\n");
-        }
-        return text + """
+        List<String> files = stack.composeFiles();
+        String compose = files.size() == 1 ? HclLiterals.string(files.getFirst()) : list(files);
+        return "stack \"" + stack.name() + "\" {\ncompose = " + compose + "\n\n" + adapt() + """
 
                 # A release that crashes is rolled back. A service without data starts its new task first.
                 update {
@@ -111,11 +120,36 @@ final class StarterTopology {
                 """;
     }
 
+    private String adapt() {
+        Adaptation adaptation = stack.adaptation();
+        StringBuilder body = new StringBuilder();
+        if (!adaptation.proxied().isEmpty()) {
+            body.append("# The proxy serves these ports, so they are not published.\nproxied = "
+                    + list(adaptation.proxied()) + "\n");
+        }
+        if (!adaptation.directories().isEmpty()) {
+            body.append(
+                    "# The volume, or the path on a host, that takes the place of each directory.\ndirectories = {\n");
+            adaptation
+                    .directories()
+                    .forEach((source, place) ->
+                            body.append(HclLiterals.string(source) + " = " + HclLiterals.string(place) + "\n"));
+            body.append("}\n");
+        }
+        adaptation.mtu().ifPresent(mtu -> body.append("mtu = " + mtu + "\n"));
+        return "# Each plan gives the file's mounts, ports and builds their equivalents in a swarm, and hides its passwords.\n"
+                + (body.isEmpty() ? "adapt {}\n" : "adapt {\n" + body + "}\n");
+    }
+
+    /** Returns the entry for a site in the proxy's {@code sites}. */
+    String siteEntry(ServedSite site) {
+        return HclLiterals.string(site.domain()) + " = { service = " + reference("services", site.service())
+                + ", port = " + site.port() + " }";
+    }
+
     private String proxy() {
-        String sites = stack.sites().stream()
-                .map(site -> HclLiterals.string(site.domain()) + " = { service = "
-                        + reference("services", site.service()) + ", port = " + site.port() + " }\n")
-                .collect(Collectors.joining());
+        String sites =
+                stack.sites().stream().map(site -> siteEntry(site) + "\n").collect(Collectors.joining());
         return """
                 # HTTPS with certificates from Let's Encrypt. Point each domain at this host.
                 module "caddy" {
@@ -127,12 +161,15 @@ final class StarterTopology {
                 """.formatted(hosts.getFirst().label(), sites);
     }
 
-    private List<String> data() {
+    private List<String> data(Set<String> usedLabels) {
         List<String> volumes = new ArrayList<>();
         List<String> directories = new ArrayList<>();
         Map<String, String> labels = new TreeMap<>();
+        usedLabels.forEach(label -> labels.put(label, label));
         placement.forEach((group, host) -> {
-            group.volumes().forEach(key -> volumes.add(volume(label(key, labels), key, host)));
+            group.volumes()
+                    .forEach(key -> volumes.add(volume(
+                            label(usedLabels.contains(key) ? stack.name() + "-" + key : key, labels), key, host)));
             group.paths().stream()
                     .filter(HostPath::startsEmpty)
                     .forEach(path -> directories.add("directory \"%s\" {\npath = %s\nhosts = [\"host.%s\"]\n}\n"

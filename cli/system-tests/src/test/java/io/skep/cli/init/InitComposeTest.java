@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,10 +89,10 @@ class InitComposeTest {
 
         assertThat(init("-site=shop.example.org=web:3000"))
                 .contains(
-                        "Wrote topology.hcl and compose.swarm.yaml:",
+                        "Wrote topology.hcl:",
                         "the volumes uploads, cache on node-2",
                         "the volume db on node-3",
-                        "web: Port 8080 is not published, because the proxy serves it as shop.example.org.",
+                        "web: Port 8080 is not published, because the proxy serves it.",
                         "web: Port 2222 is open to everyone",
                         "db: Port 5432 is not published, because a swarm cannot keep it to 127.0.0.1.",
                         "db: ./init.sql is not on the nodes",
@@ -106,10 +108,7 @@ class InitComposeTest {
                 .doesNotContain("Warning", "5432", "8080");
         succeed("apply", "first.plan");
         assertThat(succeed("plan")).contains("No changes").doesNotContain("Warning");
-        assertThat(read("topology.hcl")
-                        + read("compose.swarm.yaml")
-                        + succeed("show", "-json", "first.plan")
-                        + succeed("state", "pull"))
+        assertThat(read("topology.hcl") + succeed("show", "-json", "first.plan") + succeed("state", "pull"))
                 .contains("POSTGRES_PASSWORD")
                 .doesNotContain("tiger-lily", "snow-drop");
     }
@@ -146,10 +145,15 @@ class InitComposeTest {
 
     @Test
     void a_password_that_cannot_be_hidden_is_named() throws IOException {
-        writeService("environment: [DB_PASSWORD]");
-        write(".env", "DB_PASSWORD=tiger-lily # change it\n");
+        writeService("environment: [DB_PASSWORD], ports: [\"${KNOCK_SECRET}:22\"]");
+        write(".env", "DB_PASSWORD=tiger-lily\nKNOCK_SECRET=22022\nAPI_TOKEN=\"snow\ndrop\"\n");
+        write("compose.yaml", read("compose.yaml").replace("[DB_PASSWORD]", "[DB_PASSWORD, API_TOKEN]"));
 
-        assertThat(init()).contains("DB_PASSWORD may be in clear");
+        assertThat(init()).contains("API_TOKEN seems to be a password", "only a digest of DB_PASSWORD.");
+
+        String plan = succeed("plan", "-full");
+        ExpectedWarnings.assertRaised(StackWarnings.PASSWORD_IN_CLEAR, plan);
+        assertThat(plan).contains("KNOCK_SECRET seems to be a password").doesNotContain("tiger-lily");
     }
 
     @Test
@@ -161,10 +165,11 @@ class InitComposeTest {
                 .contains("Stop what writes to data, and copy it with its owners to /srv/shop/data on node-2.");
 
         assertThat(read("topology.hcl"))
-                .contains("shop-files = \"true\"", "\"/srv/media\"")
-                .doesNotContain("volume \"", "/srv/shop/data");
-        assertThat(read("compose.swarm.yaml")).contains("- /srv/shop/data:/data", "node.labels.shop-files==true");
-        assertThat(succeed("plan")).contains("bind-source-missing", "/srv/shop/data");
+                .contains("shop-files = \"true\"", "\"/srv/media\"", "\"./data\" = \"/srv/shop/data\"")
+                .containsOnlyOnce("/srv/shop/data")
+                .doesNotContain("volume \"");
+        assertThat(succeed("plan"))
+                .contains("bind-source-missing", "/srv/shop/data:/data", "node.labels.shop-files==true");
     }
 
     @Test
@@ -199,12 +204,11 @@ class InitComposeTest {
     }
 
     @Test
-    void a_file_that_needs_no_equivalent_gets_no_override_file() throws IOException {
+    void a_file_that_has_its_own_proxy_keeps_its_ports() throws IOException {
         writeService("ports: [\"80:80\", \"443:443/udp\"]");
 
         init();
 
-        assertThat(directory.resolve("compose.swarm.yaml")).doesNotExist();
         assertThat(read("topology.hcl")).contains("[\"80\", \"443/udp\"]").doesNotContain("caddy");
         assertThat(succeed("plan")).doesNotContain("Warning");
     }
@@ -258,20 +262,18 @@ class InitComposeTest {
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains(cause);
-        assertThat(directory).isDirectoryNotContaining("glob:**{.hcl,.swarm.yaml}");
+        assertThat(directory).isDirectoryNotContaining("glob:**.hcl");
     }
 
     @Test
-    void an_existing_override_file_is_kept() throws IOException {
-        writeShop();
-        write("compose.swarm.yaml", "mine");
+    void only_the_hosts_that_known_hosts_lacks_are_to_be_scanned() throws IOException {
+        writeService("user: ann");
+        write("home/.ssh/known_hosts", "127.0.0.1 ssh-ed25519 AAAA\n");
+        skep = skep.with(Map.of("HOME", directory.resolve("home").toString()));
 
-        assertThat(skep.run("init", "-compose=compose.yaml", "-driver=simulated")
-                        .err())
-                .contains("File compose.swarm.yaml already exists");
-
-        assertThat(read("compose.swarm.yaml")).isEqualTo("mine");
-        assertThat(directory.resolve("topology.hcl")).doesNotExist();
+        assertThat(succeed("init", "-compose=compose.yaml", "root@127.0.0.1", "root@127.0.0.2"))
+                .contains("ssh-keyscan 127.0.0.2")
+                .doesNotContain("ssh-keyscan 127.0.0.1");
     }
 
     @Test

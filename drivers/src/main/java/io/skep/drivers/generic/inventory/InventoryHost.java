@@ -1,7 +1,10 @@
 package io.skep.drivers.generic.inventory;
 
 import io.skep.drivers.generic.sshconfig.SshDestination;
+import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.text.value.HclLiterals;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -45,6 +48,22 @@ public record InventoryHost(
     public String keyscanCommand() {
         return "ssh-keyscan " + (hasDefaultPort() ? "" : "-p " + port + " ") + address + " >> "
                 + knownHosts.orElse("~/.ssh/known_hosts");
+    }
+
+    /**
+     * Returns whether its known_hosts file has a key for it. A file that cannot be read has none.
+     *
+     * @param directory the directory that a relative file is in
+     */
+    public boolean isKnown(Path directory, Path home) {
+        String name = knownHosts.orElse("~/.ssh/known_hosts");
+        Path file = name.startsWith("~/") ? home.resolve(name.substring(2)) : directory.resolve(name);
+        try {
+            return KnownHostsFile.read(file).linesFor(address, port).stream()
+                    .anyMatch(line -> line.parseMarker() != KnownHostsFile.Marker.REVOKED);
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Returns the unformatted {@code driver "generic"} block that reaches this machine. */

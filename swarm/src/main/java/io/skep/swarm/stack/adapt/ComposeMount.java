@@ -4,7 +4,9 @@ import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.ShortVolume;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,8 +14,7 @@ import java.util.Optional;
  *
  * @param source a volume's key, or a path as the file has it
  */
-record ComposeMount(
-        String service, boolean isBind, String source, String target, boolean readOnly, SourceRange location) {
+record ComposeMount(String service, boolean isBind, String source, String target, boolean readOnly, YamlNode entry) {
 
     /** Returns the mounts of a service that have a source. */
     static List<ComposeMount> of(String name, Mapping service) {
@@ -33,7 +34,7 @@ record ComposeMount(
                             source,
                             mount.text("target").orElse(""),
                             mount.text("read_only").equals(Optional.of("true")),
-                            entry.range()));
+                            entry));
         }
         ShortVolume mount = ShortVolume.parse(YamlNode.text(entry).orElse(""));
         return mount.source()
@@ -43,16 +44,26 @@ record ComposeMount(
                         source,
                         mount.target(),
                         mount.options().contains("ro"),
-                        entry.range()));
+                        entry));
     }
 
-    /** Returns this mount with another source, in YAML. In a later file, it replaces the mount with the same target. */
-    String from(String otherSource) {
-        return OverrideFile.scalar(otherSource + ":" + target + (readOnly ? ":ro" : ""));
+    SourceRange location() {
+        return entry.range();
     }
 
-    /** Returns the item that removes this mount, in YAML. */
-    String removal() {
-        return "!reset " + OverrideFile.scalar(target);
+    /** Returns the entry for this mount's target with another source, which is a volume's key or an absolute path. */
+    YamlNode from(String otherSource, boolean isReadOnly) {
+        Mapping mount = AdaptedModel.mapping(
+                Map.of(
+                        "type",
+                        ShortVolume.isAbsolute(otherSource) ? "bind" : "volume",
+                        "source",
+                        otherSource,
+                        "target",
+                        target),
+                location());
+        return isReadOnly
+                ? mount.with("read_only", new Scalar("true", YamlNode.ScalarKind.BOOLEAN, location()))
+                : mount;
     }
 }

@@ -1,7 +1,6 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.stack.adapt.AdaptedStack.DataGroup;
-import io.skep.swarm.stack.adapt.AdaptedStack.HostPath;
+import io.skep.swarm.stack.adapt.DataGroup.HostPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

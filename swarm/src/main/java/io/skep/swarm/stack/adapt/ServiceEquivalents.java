@@ -1,50 +1,47 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.FilePaths;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.stack.adapt.AdaptedStack.ServedSite;
 import io.skep.swarm.stack.convert.ContainerNames;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds the equivalents for builds, restart policies, container names and networks. */
-record ServiceEquivalents(ComposeProject project, OverrideFile override) {
+record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
+    private static final String MTU = "com.docker.network.driver.mtu";
 
-    /** Returns whether the stack must build an image. A published image stands in for a build whose source is not here. */
-    boolean adaptBuilds() {
-        boolean builds = false;
-        for (Map.Entry<String, Mapping> entry : project.services().entrySet()) {
-            Mapping service = entry.getValue();
+    /** A published image stands in for a build whose source is not here. */
+    void adaptBuilds(Diagnostics diagnostics) {
+        project.services().forEach((name, service) -> {
             if (!service.has("build")) {
-                continue;
+                return;
             }
             Mapping build = service.mapping("build");
             String dockerfile = new FilePaths(build.text("context").orElse(project.directory()))
                     .rebase(build.text("dockerfile").orElse("Dockerfile"));
             if (build.has("dockerfile_inline") || Files.exists(project.files().path(dockerfile))) {
-                override.note(
-                        entry.getKey(),
-                        "skep builds its image with your local Docker Engine, and copies it to the nodes.");
-                builds = true;
+                adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the nodes.");
             } else if (service.has("image")) {
-                override.change(
-                                entry.getKey(),
-                                "build",
-                                "Its image is pulled, because " + dockerfile + " is not here to build it.")
-                        .set("!reset null");
+                adapted.note(name, "Its image is pulled, because " + dockerfile + " is not here to build it.");
+                adapted.set(adapted.service(name).without("build"), "services", name);
             } else {
-                throw new UserError("The service " + entry.getKey() + " is built from " + dockerfile
-                        + ", which does not exist. Run init in a checkout of its source, or give it an \"image\".");
+                diagnostics.add(Diagnostic.error(
+                                "Cannot read file",
+                                "The service " + name + " is built from " + dockerfile + ", which does not exist.",
+                                service.keyRange("build"))
+                        .withHint("Run skep in a checkout of its source, or give it an \"image\"."));
             }
-        }
-        return builds;
+        });
     }
 
     void adaptRestarts() {
@@ -54,17 +51,18 @@ record ServiceEquivalents(ComposeProject project, OverrideFile override) {
                 return;
             }
             String restart = service.text("restart").orElse("");
-            String condition = restart.startsWith("on-failure") ? "on-failure" : "none";
+            SourceRange location = service.keyRange("restart");
             if (isAwaited(name)) {
-                OverrideFile.Section job = override.change(
-                        name, "deploy", "It runs as a job, because another service waits for it to complete.");
-                job.at("mode").set("replicated-job");
-                job.at("restart_policy", "condition").set(condition);
+                adapted.note(name, "It runs as a job, because another service waits for it to complete.");
+                adapted.set(YamlNode.stringScalar("replicated-job", location), "services", name, "deploy", "mode");
             } else if (restart.equals("no") || restart.startsWith("on-failure")) {
-                override.change(name, "deploy", "\"restart: " + restart + "\" becomes a restart policy.")
-                        .at("restart_policy", "condition")
-                        .set(condition);
+                adapted.note(name, "\"restart: " + restart + "\" becomes a restart policy.");
+            } else {
+                return;
             }
+            YamlNode condition =
+                    YamlNode.stringScalar(restart.startsWith("on-failure") ? "on-failure" : "none", location);
+            adapted.set(condition, "services", name, "deploy", "restart_policy", "condition");
         });
     }
 
@@ -76,62 +74,63 @@ record ServiceEquivalents(ComposeProject project, OverrideFile override) {
                         .equals(Optional.of("service_completed_successfully")));
     }
 
-    /** Adds an alias for each alias in {@code links}, and for each {@code container_name} that these resources connect to. */
-    void adaptNames(List<Resource> resources) {
-        project.services().forEach((name, service) -> {
-            service.text("container_name")
-                    .filter(container -> !container.isEmpty() && ContainerNames.isUsedAsHost(container, resources))
-                    .ifPresent(container -> addAlias(name, container));
+    /** Adds an alias for each alias in {@code links}, and for each {@code container_name} that the resources connect to. */
+    void adaptNames(Supplier<List<Resource>> converted) {
+        Map<String, Mapping> services = project.services();
+        boolean hasNames =
+                services.keySet().stream().anyMatch(name -> containerName(name).isPresent());
+        List<Resource> resources = hasNames ? converted.get() : List.of();
+        services.forEach((name, service) -> {
+            containerName(name)
+                    .filter(container -> ContainerNames.isUsedAsHost(container, resources))
+                    .ifPresent(container -> addAlias(name, container, service.keyRange("container_name")));
             for (String link : service.texts("links")) {
                 String[] parts = link.split(":", 2);
-                if (parts.length == 2 && project.services().containsKey(parts[0])) {
-                    addAlias(parts[0], parts[1]);
+                if (parts.length == 2 && services.containsKey(parts[0]) && isOtherName(parts[0], parts[1])) {
+                    addAlias(parts[0], parts[1], service.keyRange("links"));
                 }
             }
         });
     }
 
-    private void addAlias(String name, String alias) {
-        if (alias.equals(name) || alias.equals(project.name() + "_" + name)) {
-            return;
-        }
-        Mapping service = project.model().mapping("services").mapping(name);
-        for (String network : ComposeMerger.networks(service).keySet()) {
-            OverrideFile.Section aliases = override.change(
-                            name,
-                            "networks",
-                            "Other services connect to it as " + alias + ", so that becomes an alias.")
-                    .at(network, "aliases");
-            service.mapping("networks")
-                    .mapping(network)
-                    .texts("aliases")
-                    .forEach(earlier -> aliases.add(OverrideFile.scalar(earlier)));
-            aliases.add(OverrideFile.scalar(alias));
+    private Optional<String> containerName(String service) {
+        return adapted.service(service).text("container_name").filter(name -> isOtherName(service, name));
+    }
+
+    private boolean isOtherName(String service, String alias) {
+        return !alias.isEmpty() && !alias.equals(service) && !alias.equals(project.name() + "_" + service);
+    }
+
+    private void addAlias(String name, String alias, SourceRange location) {
+        Mapping networks = new Mapping(ComposeMerger.networks(adapted.service(name)), location);
+        for (String network : networks.entries().keySet()) {
+            if (adapted.service(name)
+                    .nested("networks")
+                    .filter(given -> !given.entries().isEmpty())
+                    .isEmpty()) {
+                adapted.set(networks, "services", name, "networks");
+            }
+            if (!networks.mapping(network).texts("aliases").contains(alias)) {
+                adapted.note(name, "Other services connect to it as " + alias + ", so that becomes an alias.");
+                adapted.add(YamlNode.stringScalar(alias, location), "services", name, "networks", network, "aliases");
+            }
         }
     }
 
-    /** Sets the MTU of the stack's own networks. */
+    /** Sets the MTU of the stack's own networks, unless the files do. */
     void limitPackets(int mtu) {
+        Mapping networks = project.model().mapping("networks");
         project.services().values().stream()
                 .flatMap(service -> ComposeMerger.networks(service).keySet().stream())
-                .filter(key -> !StackNames.isExternal(
-                        project.model().mapping("networks").mapping(key)))
-                .forEach(key -> override.define("networks", key)
-                        .at("driver_opts", "com.docker.network.driver.mtu")
-                        .set("\"" + mtu + "\" # that of the cloud's network"));
-    }
-
-    /** An application that is told its own address keeps sending browsers there. */
-    void noteLocalUrls(ServedSite site) {
-        ComposeMerger.strings(project.model().mapping("services").mapping(site.service()), "environment")
-                .forEach((name, value) -> {
-                    if (name.toLowerCase(Locale.ROOT).endsWith("url")
-                            && value.matches("https?://localhost(:\\d+)?/?")) {
-                        override.note(
-                                site.service(),
-                                name + " is " + value + ". If that is the site's address, change it to name "
-                                        + site.domain() + ".");
-                    }
-                });
+                .filter(key -> key.equals(ComposeMerger.DEFAULT_NETWORK)
+                        || networks.entries().containsKey(key))
+                .filter(key -> !StackNames.isExternal(networks.mapping(key))
+                        && !networks.mapping(key).mapping("driver_opts").has(MTU))
+                .forEach(key -> adapted.set(
+                        YamlNode.stringScalar(Integer.toString(mtu), networks.keyRange(key)),
+                        "networks",
+                        key,
+                        "driver_opts",
+                        MTU));
     }
 }

@@ -1,4 +1,4 @@
-/** Finds the equivalents in a swarm of what a file for {@code docker compose} says, for {@code skep init -compose}. Writes no file. */
+/** Derives the equivalents in a swarm of what a file for {@code docker compose} says, each time that a stack is read. */
 @NullMarked
 package io.skep.swarm.stack.adapt;
 

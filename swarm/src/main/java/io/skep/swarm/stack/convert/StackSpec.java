@@ -21,6 +21,7 @@ public record StackSpec(
         Value buildPreload,
         Value resolveImage,
         Value update,
+        Value adapt,
         @Named("wait") Value progressTimeout) {
 
     /** Returns the names of the variables that are passwords. */

@@ -16,6 +16,8 @@ import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.ValuePrinter;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +43,13 @@ import picocli.CommandLine.Parameters;
             "Providers come from SKEP_PLUGIN_DIR, then from SKEP_PLUGIN_MIRROR or their registry. TF_TOKEN_host holds a token.",
             "A provider without a signing key is installed only if SKEP_UNSIGNED_PROVIDERS lists it.",
             "A new topology deploys a Compose file, comes from an example, or lists existing hosts. It overwrites no file.",
+            "With -compose and no hosts, it adds the application to the existing topology, in a new file.",
             "An example adds its patterns to .gitignore."
         },
         footer = {
             "  skep init -compose=compose.yaml -site=app.example.org=web:3000 root@192.0.2.1",
             "  skep init -compose=compose.yaml -driver=hetzner -count=3",
+            "  skep init -compose=wiki/compose.yaml -site=wiki.example.org=web:3000",
             "  skep init -example quickstart",
             "  skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
             "  skep init -ansible inventory.ini",
@@ -122,13 +126,25 @@ public final class InitCommand extends ChildCommand {
             throw new UserError("Invalid output file " + outputFile + ": the name must end in .hcl.");
         }
         GeneratedFiles files = new GeneratedFiles(skep().directory());
+        boolean deploysCompose = compose.isRequested();
+        if (deploysCompose
+                && addresses.isEmpty()
+                && vagrant == null
+                && ansible == null
+                && compose.driver().isEmpty()) {
+            out().println(addToTopology() + nextCommand("apply"));
+            return ExitCode.SUCCESS.number();
+        }
+        if (deploysCompose && Files.exists(skep().directory().resolve(outputFile))) {
+            throw new UserError("File " + outputFile
+                    + " already exists. To add the application to it, run init again without addresses or -driver.");
+        }
         files.requireAbsent(outputFile);
         List<InventoryHost> hosts = readHosts();
         Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::readInventory);
         List<InventoryHost> inventoryHosts = inventory.map(Inventory::machines).orElse(List.of());
         hosts.addAll(inventoryHosts);
         List<String> notes = new ArrayList<>(inventory.map(Inventory::notes).orElse(List.of()));
-        boolean deploysCompose = compose.isRequested();
         Optional<String> driver = compose.driver();
         if (driver.isPresent()) {
             if (!hosts.isEmpty() || inventory.isPresent() || key != null) {
@@ -138,11 +154,6 @@ public final class InitCommand extends ChildCommand {
             out().println(writeForCompose(StarterHost.created(driver.get(), count, managerCount(count)))
                     + nextCommand("apply"));
             return ExitCode.SUCCESS.number();
-        }
-        if (hosts.isEmpty() && deploysCompose && inventory.isEmpty()) {
-            throw new UserError(
-                    "No hosts were specified. Add your servers, such as root@192.0.2.1, or a driver that creates them,"
-                            + " such as -driver=hetzner. To try it without servers, add -driver=simulated.");
         }
         if (hosts.isEmpty() && inventory.isPresent()) {
             throw new UserError(
@@ -175,8 +186,20 @@ public final class InitCommand extends ChildCommand {
     }
 
     private String writeForCompose(List<StarterHost> hosts) {
-        return compose.write(
-                new ComposeStarter(skep().directory(), skep().context().environment()), outputFile, hosts);
+        return compose.write(starter(), outputFile, hosts);
+    }
+
+    private String addToTopology() {
+        Optional<String> file = Optional.of(outputFile)
+                .filter(_ -> spec.commandLine().getParseResult().hasMatchedOption("--out"));
+        return compose.add(starter(), file, skep().context().components().get().blocks())
+                .orElseThrow(() -> new UserError(
+                        "No hosts were specified. Add your servers, such as root@192.0.2.1, or a driver that creates them,"
+                                + " such as -driver=hetzner. To try it without servers, add -driver=simulated."));
+    }
+
+    private ComposeStarter starter() {
+        return new ComposeStarter(skep().directory(), skep().context().environment());
     }
 
     /** Returns an unformatted topology that forms a swarm of these machines. */
@@ -260,9 +283,16 @@ public final class InitCommand extends ChildCommand {
     private void printSummary(String written, List<InventoryHost> hosts, List<String> notes, String command) {
         StringBuilder text = new StringBuilder(written);
         notes.forEach(note -> text.append("  ").append(note).append('\n'));
-        text.append(
-                "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
-        hosts.forEach(host -> text.append("  ").append(host.keyscanCommand()).append('\n'));
+        Path home = LocalUser.current(skep().context().environment()).home();
+        List<InventoryHost> unknown = hosts.stream()
+                .filter(host -> !host.isKnown(skep().directory(), home))
+                .toList();
+        if (!unknown.isEmpty()) {
+            text.append(
+                    "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
+            unknown.forEach(
+                    host -> text.append("  ").append(host.keyscanCommand()).append('\n'));
+        }
         out().println(text + nextCommand(command));
     }
 

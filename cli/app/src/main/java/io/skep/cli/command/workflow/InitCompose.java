@@ -3,6 +3,7 @@ package io.skep.cli.command.workflow;
 import io.skep.cli.starter.ComposeStarter;
 import io.skep.cli.starter.ComposeStarter.StarterReport;
 import io.skep.cli.starter.StarterHost;
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +54,18 @@ final class InitCompose {
         return count == null ? 3 : count;
     }
 
-    /** Writes the files, and returns the summary to print. */
+    /** Writes the topology, and returns the summary to print. */
     String write(ComposeStarter starter, String topologyFile, List<StarterHost> hosts) {
-        StarterReport report = starter.write(topologyFile, files, sites, hosts);
-        return section("Wrote " + String.join(" and ", report.files()) + ":", report.contents())
+        return summary(starter.write(topologyFile, files, sites, hosts));
+    }
+
+    /** Adds the application to the directory's topology, and returns the summary. Returns empty if there is no topology. */
+    Optional<String> add(ComposeStarter starter, Optional<String> file, List<BlockType> types) {
+        return starter.add(file, files, sites, types).map(this::summary);
+    }
+
+    private String summary(StarterReport report) {
+        return section("Wrote " + report.file() + ":", report.contents())
                 + section("\n" + files.getFirst() + " is unchanged. In the swarm:", report.notes())
                 + section("\nLeft for you to do:", report.tasks());
     }

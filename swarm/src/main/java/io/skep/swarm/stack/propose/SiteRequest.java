@@ -1,4 +1,4 @@
-package io.skep.swarm.stack.adapt;
+package io.skep.swarm.stack.propose;
 
 import io.skep.plans.failure.UserError;
 import java.util.OptionalInt;

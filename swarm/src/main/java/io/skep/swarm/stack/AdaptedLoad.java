@@ -1,0 +1,96 @@
+package io.skep.swarm.stack;
+
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.adapt.PasswordVariables;
+import io.skep.swarm.stack.adapt.PasswordVariables.PasswordVariable;
+import io.skep.swarm.stack.adapt.PasswordVariables.UnhiddenPassword;
+import io.skep.swarm.warning.StackWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Loads a stack that has an {@code adapt} block, with the attributes that follow from its files: it builds, and the variables
+ * that seem to be passwords are sensitive.
+ *
+ * @param loader loads a stack with the attributes as they are
+ */
+record AdaptedLoad(EvaluatedBlock block, Function<EvaluatedBlock, List<Resource>> loader) {
+
+    private record LoadAttempt(List<String> hidden, List<Resource> resources, Diagnostics diagnostics) {
+        boolean failed() {
+            return diagnostics.hasErrors();
+        }
+    }
+
+    List<Resource> resources() {
+        List<PasswordVariable> passwords = StackReader.quiet(block)
+                .project()
+                .map(project -> new PasswordVariables(project).find())
+                .orElse(List.of());
+        List<String> literal = PasswordVariables.literalNames(passwords);
+        LoadAttempt attempt = hideAsManyAsPossible(literal);
+        // The block says that the files were written for docker compose.
+        attempt.diagnostics().list().stream()
+                .filter(diagnostic -> !StackWarnings.DIFFERS_FROM_STACK_DEPLOY.matches(diagnostic))
+                .forEach(block.diagnostics()::add);
+        if (!attempt.failed()) {
+            passwords.stream()
+                    .filter(password -> !attempt.hidden().contains(password.name()))
+                    .filter(password -> literal.contains(password.name()) || password.isInClear(attempt.resources()))
+                    .map(PasswordVariable::name)
+                    .distinct()
+                    .forEach(this::warnInClear);
+        }
+        return attempt.resources();
+    }
+
+    /** Tries the names one by one only if one of them is used where skep must interpret it, as in a port. */
+    private LoadAttempt hideAsManyAsPossible(List<String> names) {
+        LoadAttempt all = load(names);
+        if (!all.failed() || names.isEmpty()) {
+            return all;
+        }
+        LoadAttempt best = load(List.of());
+        if (best.failed()) {
+            return best;
+        }
+        for (String name : names) {
+            LoadAttempt next =
+                    load(Stream.concat(best.hidden().stream(), Stream.of(name)).toList());
+            best = next.failed() ? best : next;
+        }
+        return best;
+    }
+
+    private LoadAttempt load(List<String> hidden) {
+        Value given = block.body().get("sensitive");
+        List<Value> sensitive = new ArrayList<>(given instanceof Items(var items) ? items : List.of(given));
+        sensitive.removeIf(Value.Nothing.class::isInstance);
+        hidden.forEach(name -> sensitive.add(Values.text(name)));
+        Entries body = block.body().with("sensitive", new Items(sensitive));
+        if (body.get("build") instanceof Value.Nothing) {
+            body = body.with("build", Values.bool(true));
+        }
+        Diagnostics diagnostics = new Diagnostics();
+        return new LoadAttempt(hidden, loader.apply(block.withBody(body).withDiagnostics(diagnostics)), diagnostics);
+    }
+
+    private void warnInClear(String name) {
+        block.diagnostics()
+                .add(StackWarnings.PASSWORD_IN_CLEAR
+                        .about(
+                                block.address(),
+                                name + " seems to be a password, but plans and states hold it in clear.")
+                        .at(block.range())
+                        .withHint("Add it to the stack's \"sensitive\", and the plan says what to change.")
+                        .with(new UnhiddenPassword(name)));
+    }
+}

@@ -1,0 +1,47 @@
+package io.skep.swarm.stack.adapt;
+
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The {@code adapt} block of a stack: the decisions that do not follow from its Compose files.
+ *
+ * @param proxied ports as {@code SERVICE:PORT}
+ * @param directories a volume's key or a path on a host, by the local path that it stands for
+ */
+public record Adaptation(List<String> proxied, Map<String, String> directories, Optional<Integer> mtu) {
+    public static final Schema SCHEMA = Schema.of(
+                    Attribute.defaulted(
+                            "proxied",
+                            new Type.ListOf(new Type.Text(), false),
+                            Values.texts(List.of()),
+                            "The ports that a proxy serves, and that are therefore not published, as in \"web:3000\". The port is the container's."),
+                    Attribute.defaulted(
+                            "directories",
+                            new Type.MapOf(new Type.Text(), false),
+                            Entries.NONE,
+                            "What takes the place of each relative mount with data, such as \"./pgdata\": a volume's key, or an absolute path on a host."),
+                    Attribute.optional("mtu", new Type.Number(true), "The MTU of the stack's own networks."))
+            .needed(Attribute.Need.TO_PLAN);
+
+    private static final SpecReader<Adaptation> READER = SpecReader.of(Adaptation.class, SCHEMA);
+
+    public static Adaptation of(Entries body) {
+        return READER.read(body);
+    }
+
+    /** Returns the body of the block. */
+    public Entries toEntries() {
+        Entries body = Entries.NONE
+                .with("proxied", Values.texts(proxied))
+                .with("directories", Values.textEntries(directories));
+        return mtu.map(bytes -> body.with("mtu", Values.number(bytes))).orElse(body);
+    }
+}

@@ -1,0 +1,82 @@
+package io.skep.swarm.stack.adapt;
+
+import io.skep.plans.text.SourceRange;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A Compose model that gets its equivalents, with the reason for each. What it gains has a location in the user's files. Not thread-safe. */
+final class AdaptedModel {
+    private final Set<String> notes = new LinkedHashSet<>();
+    private Mapping model;
+
+    AdaptedModel(Mapping model) {
+        this.model = model;
+    }
+
+    Mapping model() {
+        return model;
+    }
+
+    Mapping service(String name) {
+        return model.mapping("services").mapping(name);
+    }
+
+    /** Sets a nested key, and creates the mappings that lead to it. */
+    void set(YamlNode value, String... path) {
+        model = with(model, List.of(path), value);
+    }
+
+    /** Adds an item to the list under a nested key. */
+    void add(YamlNode item, String... path) {
+        List<YamlNode> items = new ArrayList<>(itemsAt(List.of(path)));
+        items.add(item);
+        set(new YamlNode.Items(items, item.range()), path);
+    }
+
+    /** Puts other items, or none, in the place of one in a service's list. */
+    void replace(String service, String key, YamlNode item, List<YamlNode> others) {
+        List<YamlNode> items = service(service).items(key).stream()
+                .flatMap(existing -> existing.equals(item) ? others.stream() : Stream.of(existing))
+                .toList();
+        set(new YamlNode.Items(items, item.range()), "services", service, key);
+    }
+
+    /** Tells the user something about a service. */
+    void note(String service, String text) {
+        notes.add(service + ": " + text);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Returns a mapping of texts. */
+    static Mapping mapping(Map<String, String> texts, SourceRange location) {
+        Map<String, Entry> entries = new TreeMap<>();
+        texts.forEach((key, text) -> entries.put(key, new Entry(location, YamlNode.stringScalar(text, location))));
+        return new Mapping(entries, location);
+    }
+
+    private List<YamlNode> itemsAt(List<String> path) {
+        Mapping owner = model;
+        for (String key : path.subList(0, path.size() - 1)) {
+            owner = owner.mapping(key);
+        }
+        return owner.items(path.getLast());
+    }
+
+    private static Mapping with(Mapping owner, List<String> path, YamlNode value) {
+        String key = path.getFirst();
+        YamlNode changed = path.size() == 1 ? value : with(owner.mapping(key), path.subList(1, path.size()), value);
+        SourceRange location = owner.entries().containsKey(key) ? owner.keyRange(key) : value.range();
+        return owner.with(key, new Entry(location, changed));
+    }
+}

@@ -1,0 +1,71 @@
+package io.skep.swarm.stack.adapt;
+
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The equivalents in a swarm of a Compose project. Not thread-safe. */
+public final class Equivalents {
+    private final AdaptedModel adapted;
+    private final PortEquivalents ports;
+    private final MountEquivalents mounts;
+    private final ServiceEquivalents services;
+
+    /**
+     * Derives the equivalents, and reports what has none.
+     *
+     * @param builds whether the stack builds images
+     */
+    public Equivalents(ComposeProject project, Adaptation adaptation, boolean builds, Diagnostics diagnostics) {
+        adapted = new AdaptedModel(project.model());
+        ports = new PortEquivalents(project, adapted, adaptation.proxied());
+        mounts = new MountEquivalents(project, adapted, adaptation.directories(), diagnostics);
+        services = new ServiceEquivalents(project, adapted);
+        ports.adapt();
+        mounts.adapt();
+        if (builds) {
+            services.adaptBuilds(diagnostics);
+        }
+        services.adaptRestarts();
+        adaptation.mtu().ifPresent(services::limitPackets);
+    }
+
+    /** Adds the aliases. Asks for the stack's resources only if a {@code container_name} may be in use. */
+    public void adaptNames(Supplier<List<Resource>> resources) {
+        services.adaptNames(resources);
+    }
+
+    /** Returns the project as a swarm takes it, with the proposed place for each unrecorded directory. */
+    public Mapping model() {
+        return adapted.model();
+    }
+
+    /** Returns what was changed, one line each. */
+    public List<String> notes() {
+        return adapted.notes();
+    }
+
+    /** Returns the ports that stay published. */
+    public List<PublicPort> publicPorts() {
+        return ports.published();
+    }
+
+    public List<DataGroup> data() {
+        return mounts.data();
+    }
+
+    /** Returns the local paths whose place depends on what they hold on this machine, and is not recorded. */
+    public List<UnrecordedDirectory> unrecorded() {
+        return mounts.unrecorded();
+    }
+
+    /** Reports the decisions that a stack's {@code adapt} block lacks, and those that match nothing. */
+    public void checkRecorded(EvaluatedBlock block) {
+        unrecorded().forEach(directory -> block.diagnostics().add(directory.error(block.address())));
+        ports.checkEntries(block.sourceRanges().getOrDefault("adapt.proxied", block.range()), block.diagnostics());
+        mounts.checkEntries(block.sourceRanges().getOrDefault("adapt.directories", block.range()));
+    }
+}

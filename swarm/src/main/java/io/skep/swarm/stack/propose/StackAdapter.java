@@ -1,0 +1,127 @@
+package io.skep.swarm.stack.propose;
+
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
+import io.skep.swarm.compose.FilePaths;
+import io.skep.swarm.stack.StackBlock;
+import io.skep.swarm.stack.adapt.Adaptation;
+import io.skep.swarm.stack.adapt.ComposeProject;
+import io.skep.swarm.stack.adapt.Equivalents;
+import io.skep.swarm.stack.adapt.PasswordVariables;
+import io.skep.swarm.stack.adapt.PasswordVariables.UnhiddenPassword;
+import io.skep.swarm.stack.adapt.PublicPort;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Makes the decisions that a stack's {@code adapt} block records, and checks them by loading the stack. */
+public final class StackAdapter {
+    private final ProjectLoader loader;
+    private final ComposeProject project;
+
+    private StackAdapter(ProjectLoader loader) {
+        this.loader = loader;
+        this.project = loader.load();
+    }
+
+    /**
+     * Fails with a {@link UserError} that names the cause if the project has no equivalent in a swarm.
+     *
+     * @param mtu the MTU of the network between the hosts, if it is below the usual
+     */
+    public static AdaptedStack adapt(Beside files, List<String> paths, List<SiteRequest> sites, OptionalInt mtu) {
+        List<String> normalized = paths.stream().map(new FilePaths("")::rebase).toList();
+        return new StackAdapter(new ProjectLoader(files, normalized))
+                .adapt(sites, mtu.stream().boxed().findFirst());
+    }
+
+    private AdaptedStack adapt(List<SiteRequest> requests, Optional<Integer> mtu) {
+        ProposedSites sites = ProposedSites.of(project, requests);
+        Diagnostics problems = new Diagnostics();
+        Equivalents equivalents =
+                new Equivalents(project, new Adaptation(sites.proxied(), Map.of(), mtu), true, problems);
+        equivalents.publicPorts().forEach(sites::requireFreeForProxy);
+        loader.requireNoErrors(problems);
+
+        Map<String, String> directories = new LinkedHashMap<>();
+        equivalents.unrecorded().forEach(directory -> directories.put(directory.source(), directory.place()));
+        Adaptation adaptation = new Adaptation(sites.proxied(), directories, mtu);
+        Diagnostics remaining = new Diagnostics();
+        List<Resource> resources = load(adaptation, remaining);
+        loader.requireNoErrors(remaining);
+        equivalents.adaptNames(() -> resources);
+
+        List<String> notes = new ArrayList<>(equivalents.notes());
+        notes.addAll(sites.localUrlNotes());
+        passwordNote(remaining).ifPresent(notes::add);
+        unreadOverride().ifPresent(notes::add);
+        remaining.forEach(warning -> notes.add("The plan will warn: " + ProjectLoader.describe(warning)));
+        return new AdaptedStack(
+                project.name(),
+                project.paths(),
+                adaptation,
+                sites.sites(),
+                equivalents.publicPorts().stream()
+                        .map(PublicPort::text)
+                        .distinct()
+                        .toList(),
+                equivalents.data(),
+                notes);
+    }
+
+    private Optional<String> passwordNote(Diagnostics warnings) {
+        List<String> hidden = PasswordVariables.literalNames(new PasswordVariables(project).find()).stream()
+                .filter(name -> warnings.list().stream()
+                        .noneMatch(warning -> warning.extras().contains(new UnhiddenPassword(name))))
+                .toList();
+        return hidden.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Plans and states hold only a digest of " + Wording.list(hidden, 5) + ".");
+    }
+
+    /** {@code docker compose} reads this file without being told to. It often holds settings for development. */
+    private Optional<String> unreadOverride() {
+        return Stream.of(".override.yaml", ".override.yml")
+                .map(this::besideFirstFile)
+                .filter(path -> !project.paths().contains(path)
+                        && Files.exists(project.files().path(path)))
+                .findFirst()
+                .map(path -> path + " is not part of the stack. To deploy it too, add it to the stack's \"compose\".");
+    }
+
+    private String besideFirstFile(String suffix) {
+        return project.paths().getFirst().replaceFirst("\\.ya?ml$", "") + suffix;
+    }
+
+    private List<Resource> load(Adaptation adaptation, Diagnostics diagnostics) {
+        Entries body = Entries.NONE
+                .with("compose", Values.texts(project.paths()))
+                .with("environment", Entries.NONE)
+                .with("profiles", Values.texts(List.of()))
+                .with("strict", Values.bool(false))
+                .with("adapt", adaptation.toEntries());
+        return new StackBlock()
+                .resources(new EvaluatedBlock(
+                        Address.of("stack", project.name()),
+                        body,
+                        new TreeMap<>(),
+                        new TreeSet<>(),
+                        ProjectLoader.COMMAND_LINE,
+                        diagnostics,
+                        project.files()));
+    }
+}
