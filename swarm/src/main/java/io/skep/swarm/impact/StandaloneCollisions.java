@@ -298,7 +298,8 @@ public final class StandaloneCollisions implements PlanCheck {
                                 .sorted()
                                 .toList(),
                         MAX_NAMES) + ". ";
-        String remedy = holders.stream().allMatch(holder -> holder.program().isEmpty())
+        boolean onlyContainers = holders.stream().allMatch(holder -> holder.program().isEmpty());
+String remedy = onlyContainers
                 ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
                 : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
                         + " and enabled = false that the service depends_on. If you still need it, move it or the service to another port or host.";
@@ -306,7 +307,7 @@ public final class StandaloneCollisions implements PlanCheck {
             return Diagnostic.error("Port is in use", conflict + "Its tasks can start on no node.")
                     .with(List.of(NextStep.manual(remedy)));
         }
-        return StackWarnings.PORT_IN_USE
+        return (onlyContainers ? StackWarnings.CONTAINER_USES_PORT : StackWarnings.PROGRAM_USES_PORT)
                 .about(
                         use.service(),
                         conflict

@@ -177,14 +177,23 @@ public final class StackWarnings {
             "Unless they are made to share the data, remove the container before you apply, with `docker"
                     + " compose down` or `docker rm -f`. Both keep a named volume, unless given `-v`.");
 
-    public static final WarningType PORT_IN_USE = WarningType.hazard(
+    public static final WarningType CONTAINER_USES_PORT = WarningType.hazard(
             Risk.OUTAGE,
-            "port-in-use",
-            "Port is in use",
-            "A service will publish a port that a program or a standalone container uses on one of the nodes."
+            "container-uses-port",
+            "Port is in use by a container",
+            "A service will publish a port that a running standalone container publishes on one of the nodes."
                     + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
                     + " skep refuses the plan if that leaves it no node.",
-            "Stop the program or remove the container before you apply, or publish another port. A `unit` block"
+            "Remove the container before you apply, or publish another port.");
+
+    public static final WarningType PROGRAM_USES_PORT = WarningType.hazard(
+            Risk.OUTAGE,
+            "program-uses-port",
+            "Port is in use by a program",
+            "A service will publish a port on which a program listens on one of the nodes."
+                    + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
+                    + " skep refuses the plan if that leaves it no node.",
+            "Stop the program before you apply, or publish another port. A `unit` block"
                     + " with `running = false` stops a program in the same apply, if the service `depends_on` it.");
 
     public static final WarningType LOCAL_NETWORK_NAME = WarningType.hazard(

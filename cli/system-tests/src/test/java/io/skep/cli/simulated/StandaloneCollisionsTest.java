@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** A service that takes over from a container which still runs on a worker. */
 class StandaloneCollisionsTest extends FleetFixture {
     private static final String DATA = StackWarnings.CONTAINER_SHARES_DATA.label();
-    private static final String PORT = StackWarnings.PORT_IN_USE.label();
+    private static final String PORT = StackWarnings.CONTAINER_USES_PORT.label();
+    private static final String PROGRAM = StackWarnings.PROGRAM_USES_PORT.label();
     private static final String HOSTS = """
             host "m" {
               driver "simulated" {}
@@ -71,7 +72,7 @@ class StandaloneCollisionsTest extends FleetFixture {
     void its_volume_and_its_port_are_named_until_it_is_gone() throws IOException {
         String plan = plan(SERVICE);
         ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_SHARES_DATA, plan);
-        ExpectedWarnings.assertRaised(StackWarnings.PORT_IN_USE, plan);
+        ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_USES_PORT, plan);
         assertThat(plan).containsIgnoringWhitespaces("container old-db on w");
 
         world.engine("w").containers().removeExternally("old-db");
@@ -147,9 +148,9 @@ class StandaloneCollisionsTest extends FleetFixture {
     void a_program_is_only_warned_of_if_a_task_may_still_start() throws IOException {
         listen("0.0.0.0", "nginx");
 
-        assertThat(plan(PROXY.replace("\"host\"", "\"ingress\""))).contains(PORT);
-        assertThat(plan(PROXY.replace("\"node.role==worker\"", ""))).contains(PORT);
-        assertThat(plan(PROXY + STOPPED_UNIT.formatted("web"))).contains(PORT);
+        ExpectedWarnings.assertRaised(StackWarnings.PROGRAM_USES_PORT, plan(PROXY.replace("\"host\"", "\"ingress\"")));
+        assertThat(plan(PROXY.replace("\"node.role==worker\"", ""))).contains(PROGRAM);
+        assertThat(plan(PROXY + STOPPED_UNIT.formatted("web"))).contains(PROGRAM);
     }
 
     private static final String STOPPED_UNIT = """
@@ -164,11 +165,11 @@ class StandaloneCollisionsTest extends FleetFixture {
     @Test
     void a_program_that_the_plan_stops_and_the_proxy_of_a_task_are_no_conflict() throws IOException {
         listen("0.0.0.0", "nginx");
-        assertThat(plan(PROXY + STOPPED_UNIT.formatted("nginx"))).contains(PORT, "depends_on");
+        assertThat(plan(PROXY + STOPPED_UNIT.formatted("nginx"))).contains(PROGRAM, "depends_on");
         String ordered = PROXY.replace("  port {", "  depends_on = [unit.nginx]\n  port {");
-        assertThat(plan(ordered + STOPPED_UNIT.formatted("nginx"))).doesNotContain(PORT);
+        assertThat(plan(ordered + STOPPED_UNIT.formatted("nginx"))).doesNotContain(PROGRAM);
 
         listen("0.0.0.0", "docker-proxy");
-        assertThat(plan(PROXY)).doesNotContain(PORT);
+        assertThat(plan(PROXY)).doesNotContain(PROGRAM);
     }
 }
