@@ -298,8 +298,9 @@ public final class StandaloneCollisions implements PlanCheck {
                                 .sorted()
                                 .toList(),
                         MAX_NAMES) + ". ";
-        boolean onlyContainers = holders.stream().allMatch(holder -> holder.program().isEmpty());
-String remedy = onlyContainers
+        boolean onlyContainers =
+                holders.stream().allMatch(holder -> holder.program().isEmpty());
+        String remedy = onlyContainers
                 ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
                 : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
                         + " and enabled = false that the service depends_on. If you still need it, move it or the service to another port or host.";

@@ -142,7 +142,8 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
 
     /** Returns whether the service waits for something that may push or load its image. The apply checks again after that. */
     private boolean mayBeSupplied() {
-        return desired.dependencies().stream().anyMatch(dependency -> Kinds.isFromProvider(dependency.kind()) || dependency.is("command"));
+        return desired.dependencies().stream()
+                .anyMatch(dependency -> Kinds.isFromProvider(dependency.kind()) || dependency.is("command"));
     }
 
     /** Many Compose files ask to pull always. If a stack runs an archive's image, it has no digest that could have moved. */

@@ -13,6 +13,7 @@ import io.skep.swarm.stack.adapt.PasswordVariables.UnhiddenPassword;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,12 +32,14 @@ record AdaptedLoad(EvaluatedBlock block, Function<EvaluatedBlock, List<Resource>
     }
 
     List<Resource> resources() {
-        List<PasswordVariable> passwords = StackReader.quiet(block)
-                .project()
-                .map(project -> new PasswordVariables(project).find())
-                .orElse(List.of());
+        Optional<PasswordVariables> variables =
+                StackReader.quiet(block).project().map(PasswordVariables::new);
+        List<PasswordVariable> passwords =
+                variables.map(PasswordVariables::find).orElse(List.of());
+        List<String> unset = variables.map(PasswordVariables::unsetNames).orElse(List.of());
         List<String> literal = PasswordVariables.literalNames(passwords);
-        LoadAttempt attempt = hideAsManyAsPossible(literal);
+        LoadAttempt attempt = hideAsManyAsPossible(
+                Stream.concat(literal.stream(), unset.stream()).toList());
         // The block says that the files were written for docker compose.
         attempt.diagnostics().list().stream()
                 .filter(diagnostic -> !StackWarnings.DIFFERS_FROM_STACK_DEPLOY.matches(diagnostic))

@@ -145,6 +145,15 @@ class AdaptedStackEditsTest {
     }
 
     @Test
+    void a_clone_without_the_env_file_cannot_blank_a_password() throws IOException {
+        run(0, "apply", "-auto-approve");
+
+        Files.delete(directory.resolve(".env"));
+
+        assertThat(run(1, "plan")).contains("Sensitive variable not set", "DB_PASSWORD");
+    }
+
+    @Test
     void a_second_application_is_added_in_a_file_of_its_own() throws IOException {
         run(0, "apply", "-auto-approve");
         String topology = Files.readString(directory.resolve("topology.hcl"));

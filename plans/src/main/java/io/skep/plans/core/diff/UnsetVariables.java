@@ -43,7 +43,7 @@ public final class UnsetVariables {
                                 + ", which is not set here. The plan would erase that value, or put a default in its place.")
                 .withHint("Copy the env file from where the stack was deployed, or set the variable in the environment."
                         + " To clear the value on purpose, set the variable to the empty string."
-                        + " If it is no longer used, remove it from the stack's `sensitive`."));
+                        + " If it is no longer used, remove it from the Compose file and the stack's `sensitive`."));
     }
 
     /** Returns whether a secret within a value is computed from a variable, which its source then names. */

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 
 /** Finds the variables of the environment, {@code .env} and the env files that seem to be passwords. */
 public record PasswordVariables(ComposeProject project) {
-    private static final Pattern NAME =
-            Pattern.compile("(?i)(?!.*_(FILE|PATH|DIR)$).*(PASS|SECRET|TOKEN|_KEY|APIKEY|_PWD|_PW$|SALT|CREDENTIAL).*");
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)(?!.*_(FILE|PATH|DIR)$).*(PASS|SECRET|TOKEN|_KEY|APIKEY|_PWD|_PW$|SALT|CREDENTIAL|_DSN$).*");
     private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/\\s]*:[^/\\s]+@");
     private static final Pattern SETTING = Pattern.compile("(?i)|true|false|null|yes|no|\\d{1,4}|(\\.{1,2}|~)/.*");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{?(\\w+)");
+    private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)(?:\\$\\$)*\\$\\{?(\\w+)");
 
     /**
      * A variable that seems to be a password.
@@ -74,6 +74,14 @@ public record PasswordVariables(ComposeProject project) {
                 }));
         return found.stream()
                 .sorted(Comparator.comparing(PasswordVariable::name))
+                .toList();
+    }
+
+    /** Returns the variables that the files use and nothing sets. Any of them may have been a password when the stack was deployed. */
+    public List<String> unsetNames() {
+        return usedVariables()
+                .distinct()
+                .filter(name -> project.variables().text(name).isEmpty())
                 .toList();
     }
 

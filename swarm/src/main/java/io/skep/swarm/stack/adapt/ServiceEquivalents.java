@@ -11,6 +11,7 @@ import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.ContainerNames;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,12 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
                     .rebase(build.text("dockerfile").orElse("Dockerfile"));
             if (build.has("dockerfile_inline") || Files.exists(project.files().path(dockerfile))) {
                 adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the nodes.");
+                Path context = project.files().path(build.text("context").orElse(project.directory()));
+                if (project.files().path("").startsWith(context.normalize())) {
+                    adapted.note(
+                            name,
+                            "Its build context holds the topology. List *.hcl in .dockerignore, or each edit of it builds the image again.");
+                }
             } else if (service.has("image")) {
                 adapted.note(name, "Its image is pulled, because " + dockerfile + " is not here to build it.");
                 adapted.set(adapted.service(name).without("build"), "services", name);
