@@ -117,6 +117,13 @@ public final class VolumeChecks implements PlanCheck {
                         + (backedUp ? " To end the backups, remove the backup block and apply that first." : ""));
     }
 
+    /** A name that only the block keeps would leave the services on a new, empty volume. */
+    private static String renameAdvice(Address volume, String name) {
+        return "To keep the data, keep the name " + name + " wherever the volume is named or mounted."
+                + " In a Compose file, write `name: " + name + "` under the volume's key."
+                + " To start a new, empty volume, give the block another label than \"" + volume.name() + "\" too.";
+    }
+
     private static void checkKept(
             PlanContext context,
             Address volume,
@@ -140,7 +147,7 @@ public final class VolumeChecks implements PlanCheck {
                     "Volume cannot be renamed",
                     context.describe(volume) + " is named " + before.name() + " in Docker, and would be named " + name
                             + ".",
-                    "Set name = \"" + before.name() + "\" in its block."));
+                    renameAdvice(volume, before.name())));
         } else if (VolumeRoutes.isLost(context, volume)) {
             if (changes) {
                 found.add(RestoreDiagnostics.ofLostVolume(context, volume));

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -126,6 +127,9 @@ final class ApiExchange {
             HttpHead head = HttpHead.read(in);
             status = head.status();
             InputStream body = head.body(in, false);
+            if (status == 200 && request.input().isPresent()) {
+                return readWhileSending(request.input().get(), handler, head, body);
+            }
             if (!keepAlive || !head.allowsReuse()) {
                 return handler.read(head, body);
             }
@@ -138,6 +142,42 @@ final class ApiExchange {
             }
             finish(body);
             return result;
+        }
+
+        private <T> T readWhileSending(InputStream input, ResponseHandler<T> handler, HttpHead head, InputStream body)
+                throws IOException, RemoteException {
+            // Reading standard input would block a virtual thread's carrier, and may outlast the command.
+            CompletableFuture<IOException> unreadable = new CompletableFuture<>();
+            Thread.ofPlatform().daemon().name("input").start(() -> send(input, unreadable));
+            T result = handler.read(head, body);
+            if (unreadable.isDone()) {
+                throw new IOException(
+                        "cannot read the input: " + unreadable.join().getMessage(), unreadable.join());
+            }
+            return result;
+        }
+
+        /** Closing the stream's output tells the command that its input has ended. */
+        private void send(InputStream input, CompletableFuture<IOException> unreadable) {
+            byte[] buffer = new byte[ChunkedOutput.CHUNK_SIZE];
+            try (OutputStream out = stream.out()) {
+                while (true) {
+                    int count;
+                    try {
+                        count = input.read(buffer);
+                    } catch (IOException e) {
+                        unreadable.complete(e);
+                        return;
+                    }
+                    if (count < 0) {
+                        return;
+                    }
+                    out.write(buffer, 0, count);
+                    out.flush();
+                }
+            } catch (IOException _) {
+                // The command has ended before its input, or the connection is lost. Its exit code tells which.
+            }
         }
 
         private void finish(InputStream body) throws IOException {

@@ -1,5 +1,6 @@
 package io.skep.swarm.engineapi;
 
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -10,8 +11,19 @@ import java.util.Optional;
  * @param body the request body, or an empty string; never printed, because it may contain a token
  * @param auth the registry credentials; never printed
  * @param archive a tar archive to stream instead of the body
+ * @param input the standard input of a command, which follows the request once the engine has accepted it
  */
-record ApiRequest(String method, String target, String body, RegistryAuth auth, Optional<RequestBody> archive) {
+record ApiRequest(
+        String method,
+        String target,
+        String body,
+        RegistryAuth auth,
+        Optional<RequestBody> archive,
+        Optional<InputStream> input) {
+
+    ApiRequest(String method, String target, String body, RegistryAuth auth, Optional<RequestBody> archive) {
+        this(method, target, body, auth, archive, Optional.empty());
+    }
 
     ApiRequest(String method, String target, String body, RegistryAuth auth) {
         this(method, target, body, auth, Optional.empty());

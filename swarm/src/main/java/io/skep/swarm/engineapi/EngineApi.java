@@ -4,6 +4,7 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,10 +113,17 @@ public final class EngineApi extends EngineReader {
         }
     }
 
-    /** Posts a document and streams the output like {@link #streamOutput}. Used for the output of a command in a container. */
-    public void post(ApiPath path, JsonNode body, Duration timeout, MultiplexedStream.FrameListener listener)
+    /** Posts a document, sends the input after it, and streams the output like {@link #streamOutput}. Used for a command in a container. */
+    public void post(
+            ApiPath path,
+            JsonNode body,
+            Optional<InputStream> input,
+            Duration timeout,
+            MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        streamOutput(new ApiRequest("POST", withVersionPrefix(path), EngineJson.write(body)), false, timeout, listener);
+        ApiRequest request = new ApiRequest(
+                "POST", withVersionPrefix(path), EngineJson.write(body), RegistryAuth.NONE, Optional.empty(), input);
+        streamOutput(request, false, timeout, listener);
     }
 
     /** Replaces the object at a path. */

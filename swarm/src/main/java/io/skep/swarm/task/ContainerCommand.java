@@ -6,19 +6,21 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.LineAssembler;
 import io.skep.swarm.engineapi.MultiplexedStream;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs a command in a running container like {@code docker exec}, without a TTY or standard input. If skep or the
+ * Runs a command in a running container like {@code docker exec}, without a TTY. If skep or the
  * connection fails, the command keeps running in the container until it exits.
  *
  * @param args the command and its arguments, which are not interpreted by a shell
  */
-public record ContainerCommand(String container, List<String> args) {
+public record ContainerCommand(String container, List<String> args, Optional<InputStream> input) {
 
     private static final Duration TIMEOUT = Duration.ofDays(365);
 
@@ -32,14 +34,17 @@ public record ContainerCommand(String container, List<String> args) {
      */
     public int run(EngineApi engine, BiConsumer<MultiplexedStream.Channel, String> lines)
             throws RemoteException, InterruptedException {
-        ObjectNode request = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
+        ObjectNode request = EngineJson.object()
+                .put("AttachStdin", input.isPresent())
+                .put("AttachStdout", true)
+                .put("AttachStderr", true);
         ArrayNode command = request.putArray("Cmd");
         args.forEach(command::add);
         String id = engine.create(ApiPath.to("/containers", container, "exec"), request);
         LineAssembler output = new LineAssembler(lines);
         try {
             ObjectNode start = EngineJson.object().put("Detach", false).put("Tty", false);
-            engine.post(ApiPath.to("/exec", id, "start"), start, TIMEOUT, output);
+            engine.post(ApiPath.to("/exec", id, "start"), start, input, TIMEOUT, output);
         } finally {
             output.finish();
         }

@@ -6,6 +6,7 @@ import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
@@ -110,6 +111,24 @@ class OperatorCommandsTest {
 
         assertThat(example.skep().succeed("exec", "-service=web", "-host=echo", "--", "hostname"))
                 .containsPattern("(?m)^web\\.\\d\\.");
+    }
+
+    @Test
+    @Order(2)
+    void exec_passes_its_input_on_only_when_asked() throws Exception {
+        Shell shell =
+                new Shell(example.directory(), Map.of("SKEP", System.getProperty("skep.installation") + "/bin/skep"));
+        shell.succeed("head -c 5000000 /dev/zero >input");
+
+        assertThat(shell.succeed("$SKEP exec -service=web -stdin -- wc -c <input"))
+                .contains("5000000");
+        assertThat(shell.succeed("$SKEP exec -host=delta -stdin -- wc -c <input"))
+                .contains("delta | 5000000");
+        assertThat(shell.succeed("$SKEP exec -service=web -stdin -- echo early <input"))
+                .contains("early");
+        assertThat(shell.succeed("$SKEP exec -service=web -- wc -c <input 2>&1"))
+                .contains("add -stdin")
+                .doesNotContain("5000000");
     }
 
     @Test

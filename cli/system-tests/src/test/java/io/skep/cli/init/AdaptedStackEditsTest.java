@@ -154,6 +154,19 @@ class AdaptedStackEditsTest {
     }
 
     @Test
+    void the_advice_for_a_renamed_volume_keeps_its_service_on_the_data() throws IOException {
+        run(0, "apply", "-auto-approve");
+        write("compose.yaml", SHOP.replace("./uploads:", "files:") + "volumes:\n  files:\n");
+        edit("topology.hcl", "\"./uploads\" = \"uploads\"", "");
+        edit("topology.hcl", "volumes.uploads", "volumes.files");
+        assertThat(run(8, "plan")).contains("Volume cannot be renamed", "`name: shop_uploads`");
+
+        edit("compose.yaml", "  files:\n", "  files:\n    name: shop_uploads\n");
+
+        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes");
+    }
+
+    @Test
     void a_second_application_is_added_in_a_file_of_its_own() throws IOException {
         run(0, "apply", "-auto-approve");
         String topology = Files.readString(directory.resolve("topology.hcl"));

@@ -19,9 +19,11 @@ import io.skep.swarm.task.ContainerCommand;
 import io.skep.swarm.task.TaskFilter;
 import io.skep.swarm.task.TaskInfo;
 import io.skep.swarm.task.TaskListing;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,11 @@ import picocli.CommandLine.Parameters;
             "Run a command on hosts, or in a service's container.",
             "On hosts, the command runs as root, in parallel and without a shell. To use a shell, pass -- sh -c '...'. Exits with 1 if it fails anywhere or a host is unreachable."
         },
-        footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
+        footer = {
+            "  skep exec -all -- uptime",
+            "  skep exec -service=web -- cat /etc/hostname",
+            "  skep exec -service=db -stdin -- psql -U postgres < dump.sql"
+        })
 public final class ExecCommand extends TopologyCommand {
     /** Effectively unlimited: the command runs until the user interrupts it. */
     private static final Duration TIMEOUT = Duration.ofDays(365);
@@ -55,6 +61,9 @@ public final class ExecCommand extends TopologyCommand {
             description = "Run in the container of one running task of this service.")
     private @Nullable String service;
 
+    @Option(names = "--stdin", description = "Pass standard input to the command, like docker exec -i.")
+    private boolean stdin;
+
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The command and its arguments, after --.")
     private final List<String> command = new ArrayList<>();
 
@@ -67,10 +76,35 @@ public final class ExecCommand extends TopologyCommand {
         if (service == null && all == !hostNames.isEmpty()) {
             throw new UserError("Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
-        return SwarmQuery.run(
+        int exitCode = SwarmQuery.run(
                 options,
                 (session, access) ->
                         service == null ? runOnHosts(session, access) : runInTask(session, access, service));
+        // The input may be meant for a shell loop around skep, so it is neither read nor refused.
+        if (!stdin && hasPipedInput()) {
+            skep().context().err().println("The command did not get skep's standard input. To pass it on, add -stdin.");
+        }
+        return exitCode;
+    }
+
+    private boolean hasPipedInput() {
+        try {
+            return !skep().context().terminal().apply(true).interactiveInput()
+                    && skep().context().in().available() > 0;
+        } catch (IOException _) {
+            // A closed standard input has nothing to lose.
+            return false;
+        }
+    }
+
+    /** Each host gets all of the input, so it is read first. */
+    private Command hostCommand() {
+        Command plain = Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT);
+        try {
+            return stdin ? plain.withInput(skep().context().in().readAllBytes()) : plain;
+        } catch (IOException e) {
+            throw new UserError("Cannot read standard input: " + e.getMessage(), e);
+        }
     }
 
     private SortedSet<Address> selectHosts(HostAccess access) {
@@ -88,7 +122,7 @@ public final class ExecCommand extends TopologyCommand {
                         access, options.planning().parallelism())
                 .run(
                         selectHosts(access),
-                        Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT),
+                        hostCommand(),
                         (host, isStderr, line) -> reporter.printHostLine(host.label(), isStderr, line));
         reporter.reportHostResults(results);
         return results.stream().allMatch(ParallelExec.ExecResult::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
@@ -103,7 +137,10 @@ public final class ExecCommand extends TopologyCommand {
         EngineApi engine = HostEngines.api(access.connect(host), host);
         ExecReporter reporter = ExecReporter.of(session, options.output());
         reporter.reportTaskLocation(task.name() + " on " + host.label());
-        int exitCode = new ContainerCommand(task.containerId(), command)
+        int exitCode = new ContainerCommand(
+                        task.containerId(),
+                        command,
+                        Optional.of(skep().context().in()).filter(_ -> stdin))
                 .run(engine, (channel, line) -> reporter.printTaskLine(host.label(), channel != Channel.OUT, line));
         reporter.reportTaskResult(task.name() + " on " + host.label(), exitCode);
         return exitCode == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
