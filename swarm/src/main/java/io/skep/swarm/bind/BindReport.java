@@ -93,9 +93,9 @@ final class BindReport {
                 .toList();
         return Optional.of(ServiceWarnings.BIND_SOURCE_MISSING
                 .about(services, detail.toString())
-                .withHint(
-                        "Constrain the service to other nodes, or declare each source in a directory or file block, such as:\n"
-                                + String.join("\n", blocks)));
+                .withHint("If a source should hold data that you have, copy it there before you apply."
+                        + " Otherwise constrain the service to other nodes, or declare each source in a directory or file block, such as:\n"
+                        + String.join("\n", blocks)));
     }
 
     /** Returns a block that provides a source on all hosts that lack it. Backticks keep it on one line. */

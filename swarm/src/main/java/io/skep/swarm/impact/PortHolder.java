@@ -34,7 +34,7 @@ record PortHolder(Address host, String port, String user, Optional<String> progr
         return program.isPresent()
                 && Stream.of(UNIT, Kinds.PACKAGE)
                         .flatMap(kind -> changedSettings(context, kind))
-                        .filter(context.dependencies(service)::contains)
+                        .filter(setting -> context.dependencies(service).contains(setting))
                         .anyMatch(setting -> context.spec(setting)
                                 .filter(spec -> ends(spec) && namesProgram(setting, spec))
                                 .isPresent());

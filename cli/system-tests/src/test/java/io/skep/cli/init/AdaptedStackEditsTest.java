@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits a Compose file after {@code skep init -compose} has written its topology, on the simulated fleet. */
 class AdaptedStackEditsTest {
@@ -164,6 +166,16 @@ class AdaptedStackEditsTest {
         edit("compose.yaml", "  files:\n", "  files:\n    name: shop_uploads\n");
 
         assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ROOT_PASSWORD: ${PLUM}", "db__password: \"$PLUM\"", "DB: postgres://shop:${PLUM:?}@db/shop"})
+    void a_variable_is_hidden_if_it_goes_where_a_password_does(String entry) throws IOException {
+        write("compose.yaml", SHOP.replace("DB_PASSWORD: ${DB_PASSWORD}", entry + "\n      TITLE: ${HEADING}"));
+        write(".env", "PLUM=snow-drop\nHEADING=corner-shop\n");
+
+        assertThat(run(0, "plan", "-full")).contains("corner-shop").doesNotContain("snow-drop");
     }
 
     @Test

@@ -58,7 +58,7 @@ class BindSourcesTest {
         assertThat(fleet.runSuccessfully("plan"))
                 .contains(
                         "Missing on nodes w-0, w-1: - \"/etc/app.conf\" for service.web",
-                        "Missing on node w-1: - \"/srv/media\" for service.web Constrain",
+                        "Missing on node w-1: - \"/srv/media\" for service.web If a source",
                         "file \"etc-app-conf\" { hosts = [\"host.w\"] path = \"/etc/app.conf\" content",
                         "directory \"srv-media\" { hosts = [\"host.w[1]\"] path = \"/srv/media\" }")
                 .doesNotContain("- \"/var/run");
@@ -75,7 +75,7 @@ class BindSourcesTest {
 
         assertThat(fleet.runSuccessfully("plan", "-replace=host.w[0]"))
                 .contains(
-                        "bind-source-missing] Not declared for the new nodes w-0, w-2: - \"/srv/media\" for service.web Constrain");
+                        "bind-source-missing] Not declared for the new nodes w-0, w-2: - \"/srv/media\" for service.web If a source");
     }
 
     @Test

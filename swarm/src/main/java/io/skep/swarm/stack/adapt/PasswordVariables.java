@@ -16,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +28,11 @@ public record PasswordVariables(ComposeProject project) {
     private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/\\s]*:[^/\\s]+@");
     private static final Pattern SETTING = Pattern.compile("(?i)|true|false|null|yes|no|\\d{1,4}|(\\.{1,2}|~)/.*");
     private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)(?:\\$\\$)*\\$\\{?(\\w+)");
+
+    /** A key whose value starts with a variable, as in {@code PASSWORD: "${PW}"}. The groups are the key and the variable. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("([\\w.-]+)[\"']?[ \\t]*[:= ][ \\t]*[\"']?\\$\\{?(\\w+)");
+
+    private static final Pattern VARIABLE_AS_URL_PASSWORD = Pattern.compile("://[^/\\s]*:\\$\\{?(\\w+)[^/\\s@]*@");
 
     /**
      * A variable that seems to be a password.
@@ -52,12 +59,15 @@ public record PasswordVariables(ComposeProject project) {
     public List<PasswordVariable> find() {
         List<PasswordVariable> found = new ArrayList<>();
         String dotEnv = new FilePaths(project.directory()).rebase(".env");
+        Set<String> usedAsPasswords = usedAsPasswords();
         usedVariables()
                 .distinct()
                 .filter(name -> inBlock(name) instanceof Value.Nothing)
                 .forEach(name -> {
                     String value = project.variables().text(name).orElse("");
-                    if (isPassword(name, value)) {
+                    if (isPassword(name, value)
+                            || (usedAsPasswords.contains(name)
+                                    && !SETTING.matcher(value).matches())) {
                         found.add(new PasswordVariable(
                                 name, value, !project.variables().isFromFile(name) || isLiteral(dotEnv, name, value)));
                     }
@@ -107,17 +117,36 @@ public record PasswordVariables(ComposeProject project) {
 
     /** Returns the variables that the files interpolate or pass on by name, and those of {@code .env}, which may use each other. */
     private Stream<String> usedVariables() {
-        Stream<String> interpolated = project.paths().stream()
-                .flatMap(
-                        path -> project.reader().readBytes(path, project.model().range()).stream())
-                .flatMap(bytes ->
-                        REFERENCE.matcher(UserFiles.decodeLeniently(bytes)).results())
+        Stream<String> interpolated = fileTexts().stream()
+                .flatMap(text -> REFERENCE.matcher(text).results())
                 .map(reference -> reference.group(1));
         Stream<String> inherited = project.services().values().stream()
                 .map(service -> ComposeMerger.dictionary(service, "environment"))
                 .flatMap(environment -> environment.entries().keySet().stream().filter(name -> !environment.has(name)));
         return Stream.of(interpolated, inherited, project.variables().dotEnv().keySet().stream())
                 .flatMap(names -> names);
+    }
+
+    /** Returns the variables that the files put where a password goes, whatever they are called. */
+    private Set<String> usedAsPasswords() {
+        Set<String> names = new TreeSet<>();
+        for (String text : fileTexts()) {
+            ASSIGNMENT
+                    .matcher(text)
+                    .results()
+                    .filter(assignment -> NAME.matcher(assignment.group(1)).matches())
+                    .forEach(assignment -> names.add(assignment.group(2)));
+            VARIABLE_AS_URL_PASSWORD.matcher(text).results().forEach(url -> names.add(url.group(1)));
+        }
+        return names;
+    }
+
+    private List<String> fileTexts() {
+        return project.paths().stream()
+                .flatMap(
+                        path -> project.reader().readBytes(path, project.model().range()).stream())
+                .map(UserFiles::decodeLeniently)
+                .toList();
     }
 
     private Map<String, String> envFileVariables(String path) {
