@@ -89,6 +89,17 @@ public interface Driver {
         return Optional.empty();
     }
 
+    /**
+     * Checks that the cloud has room for all of a plan's new machines together: quotas, stock, or a dry run. Read-only.
+     * A plan calls it once, with the machines of this driver that have passed {@link #checkAccount}. A check that the
+     * credentials do not permit is a warning, never an error.
+     *
+     * @throws io.skep.plans.failure.UserError if creation is certain to fail; the message says what to change
+     */
+    default CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        return CapacityReport.EMPTY;
+    }
+
     /** Creates or completes the host. Returns it in the ready state, as {@link #find} would. */
     @RequiresEffect({Effect.StartsMachine.class, Effect.RestartsMachine.class})
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException;

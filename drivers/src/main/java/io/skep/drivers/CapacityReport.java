@@ -1,0 +1,21 @@
+package io.skep.drivers;
+
+import java.util.List;
+
+/**
+ * What {@link Driver#checkCapacity} could not rule out.
+ *
+ * @param warnings full sentences, such as that the credentials do not permit a check
+ * @param untestable what only creating a machine can tell, as phrases that follow "whether", such as {@code
+ *     "eu-central-1a has capacity for a t3.large"}
+ */
+public record CapacityReport(List<String> warnings, List<String> untestable) {
+
+    /** The report of a driver that has nothing to say. */
+    public static final CapacityReport EMPTY = new CapacityReport(List.of(), List.of());
+
+    public CapacityReport {
+        warnings = List.copyOf(warnings);
+        untestable = List.copyOf(untestable);
+    }
+}
