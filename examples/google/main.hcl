@@ -17,6 +17,12 @@ variable "ssh_from" {
   default     = ["203.0.113.7/32"]
 }
 
+variable "workers" {
+  description = "The number of workers"
+  type        = number
+  default     = 2
+}
+
 variable "private_workers" {
   description = "Whether the workers have no external address, which requires Cloud NAT"
   type        = bool
@@ -39,7 +45,7 @@ host "manager" {
 }
 
 host "worker" {
-  count = 2
+  count = var.workers
   name  = "worker-${count.index + 1}"
 
   driver "google" {

@@ -1,9 +1,11 @@
 package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.Address;
+import com.google.cloud.compute.v1.DiskType;
 import com.google.cloud.compute.v1.Image;
 import com.google.cloud.compute.v1.MachineType;
 import com.google.cloud.compute.v1.Network;
+import com.google.cloud.compute.v1.Quota;
 import com.google.cloud.compute.v1.Route;
 import com.google.cloud.compute.v1.Router;
 import com.google.cloud.compute.v1.Zone;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the resources that an instance refers to. Images and networks may belong to another project. */
 record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests requests) {
@@ -33,13 +37,42 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
                 MachineType::getName);
     }
 
-    Optional<Image> findImage(String owner, String name) throws RemoteException {
-        return requests.find("Reading image " + name, () -> config.images().get(owner, name));
+    List<String> listDiskTypes(String zone) throws RemoteException {
+        return names(
+                "Listing the disk types",
+                () -> config.diskTypes().list(project, zone).iterateAll(),
+                DiskType::getName);
     }
 
-    Optional<Image> findNewestImage(String owner, String family) throws RemoteException {
-        return requests.find(
-                "Reading image family " + family, () -> config.images().getFromFamily(owner, family));
+    List<Quota> listQuotas(String region) throws RemoteException {
+        return requests.callWithRetries(
+                        "Reading region " + region, () -> config.regions().get(project, region))
+                .getQuotasList();
+    }
+
+    /** An image, or a family that stands for its newest image. */
+    record ImageName(String owner, boolean isFamily, String name) {
+
+        private static final Pattern PATH =
+                Pattern.compile("(?:(?:.*/)?projects/([^/]+)/)?global/images/(family/)?([^/]+)");
+
+        static Optional<ImageName> parse(String path, String defaultOwner) {
+            Matcher parts = PATH.matcher(path);
+            if (!parts.matches()) {
+                return Optional.empty();
+            }
+            String owner = parts.group(1) == null ? defaultOwner : parts.group(1);
+            return Optional.of(new ImageName(owner, parts.group(2) != null, parts.group(3)));
+        }
+    }
+
+    Optional<Image> findImage(ImageName image) throws RemoteException {
+        return image.isFamily()
+                ? requests.find(
+                        "Reading image family " + image.name(),
+                        () -> config.images().getFromFamily(image.owner(), image.name()))
+                : requests.find(
+                        "Reading image " + image.name(), () -> config.images().get(image.owner(), image.name()));
     }
 
     List<Image> listImages(String owner) throws RemoteException {

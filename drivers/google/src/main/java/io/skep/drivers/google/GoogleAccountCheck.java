@@ -5,6 +5,7 @@ import com.google.cloud.compute.v1.MachineType;
 import com.google.cloud.compute.v1.Route;
 import com.google.cloud.compute.v1.RouterNat;
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.google.ComputeCatalog.ImageName;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
@@ -13,17 +14,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Checks a host's settings against its project, with read-only calls. An absent setting may be one whose value is not
  * known yet, so a problem that depends on a default is only a warning.
  */
 final class GoogleAccountCheck {
-
-    private static final Pattern IMAGE_PATH =
-            Pattern.compile("(?:(?:.*/)?projects/([^/]+)/)?global/images/(family/)?([^/]+)");
 
     private interface Lookup<T> {
         T read() throws RemoteException;
@@ -46,8 +42,10 @@ final class GoogleAccountCheck {
         checkZones(zones);
         Optional<Image> image = checkImage();
         image.ifPresent(this::checkDiskSize);
+        image.ifPresent(this::checkNetworkDriver);
         for (String zone : zones) {
             checkMachineType(zone).ifPresent(type -> image.ifPresent(found -> checkArchitecture(type, found)));
+            checkDiskTypes(zone);
             Optional<String> address = settings.externalAddress();
             if (address.isPresent()) {
                 tryRead("external_address", () -> catalog.resolveAddress(zone, address.get()));
@@ -103,17 +101,16 @@ final class GoogleAccountCheck {
     }
 
     private Optional<Image> checkImage() throws RemoteException {
-        Matcher path = IMAGE_PATH.matcher(settings.imagePath());
-        if (!path.matches()) {
+        Optional<ImageName> path = ImageName.parse(settings.imagePath(), api.project());
+        if (path.isEmpty()) {
             warnings.add("skep cannot check image \"" + settings.imagePath()
                     + "\", which does not have the form projects/PROJECT/global/images/NAME.");
             return Optional.empty();
         }
-        String owner = path.group(1) == null ? api.project() : path.group(1);
-        boolean isFamily = path.group(2) != null;
-        String name = path.group(3);
-        Optional<Optional<Image>> image = tryRead(
-                "the image", () -> isFamily ? catalog.findNewestImage(owner, name) : catalog.findImage(owner, name));
+        String owner = path.get().owner();
+        boolean isFamily = path.get().isFamily();
+        String name = path.get().name();
+        Optional<Optional<Image>> image = tryRead("the image", () -> catalog.findImage(path.get()));
         if (image.isPresent() && image.get().isEmpty()) {
             List<String> existing = tryRead("the image", () -> catalog.listImages(owner)).orElse(List.of()).stream()
                     .filter(candidate -> !isFamily || !candidate.hasDeprecated())
@@ -132,14 +129,54 @@ final class GoogleAccountCheck {
         return image.flatMap(found -> found);
     }
 
+    /** An error even for the default image, because one that is not known yet is hardly smaller than Debian's. */
     private void checkDiskSize(Image image) {
-        settings.disk()
-                .map(GoogleSettings::gigabytes)
-                .filter(size -> size < image.getDiskSizeGb())
-                .ifPresent(size -> report(
-                        namesImage(),
-                        "disk: " + size + " GB is too small for image " + image.getName() + ". Set disk = \""
-                                + image.getDiskSizeGb() + "g\" or more."));
+        Optional<Long> size = settings.disk().map(GoogleSettings::gigabytes);
+        if (size.isPresent() && size.get() < image.getDiskSizeGb()) {
+            throw new UserError("disk: " + size.get() + " GB is too small for image " + image.getName()
+                    + ". Set disk = \"" + image.getDiskSizeGb() + "g\" or more.");
+        }
+    }
+
+    private void checkDiskTypes(String zone) throws RemoteException {
+        String bootType = settings.diskTypeOrDefault();
+        if (bootType.matches("hyperdisk-(extreme|throughput|ml)")) {
+            throw new UserError("disk_type: an instance cannot boot from " + bootType
+                    + ". Remove disk_type, and set data_disk and data_disk_type instead.");
+        }
+        checkDiskType("disk_type", bootType, zone);
+        if (settings.dataDisk().isPresent()) {
+            checkDiskType("data_disk_type", settings.dataDiskTypeOrDefault(), zone);
+        }
+    }
+
+    private void checkDiskType(String setting, String type, String zone) throws RemoteException {
+        if (settings.series().refuses(type)) {
+            throw new UserError(setting + ": machine type " + settings.machineType() + " does not take " + type
+                    + " disks. Remove " + setting + " to get "
+                    + settings.series().defaultDiskType()
+                    + ", or choose another machine_type.");
+        }
+        if (type.equals(MachineSeries.BALANCED_DISK)) {
+            return; // Every zone has it.
+        }
+        Optional<List<String>> existing = tryRead(setting, () -> catalog.listDiskTypes(zone));
+        if (existing.isPresent() && !existing.get().contains(type)) {
+            throw new UserError(setting + ": \"" + type + "\" does not exist in zone " + zone + "."
+                    + advice(type, existing.get(), "disk-types list --project " + api.project() + " --zones " + zone));
+        }
+    }
+
+    private void checkNetworkDriver(Image image) {
+        if (settings.series().needsGvnic()
+                && image.getGuestOsFeaturesList().stream()
+                        .noneMatch(feature -> feature.getType().equals("GVNIC"))) {
+            report(
+                    namesImage(),
+                    "machine_type: \"" + settings.machineType() + "\" needs an image that supports gVNIC, but "
+                            + image.getName() + " does not. Choose another image or machine_type, or create the image"
+                            + " with `--guest-os-features GVNIC`.");
+        }
     }
 
     private void checkArchitecture(MachineType type, Image image) {

@@ -7,6 +7,8 @@ import com.google.api.gax.rpc.ClientSettings;
 import com.google.api.gax.rpc.UnaryCallSettings;
 import com.google.cloud.compute.v1.AddressesClient;
 import com.google.cloud.compute.v1.AddressesSettings;
+import com.google.cloud.compute.v1.DiskTypesClient;
+import com.google.cloud.compute.v1.DiskTypesSettings;
 import com.google.cloud.compute.v1.DisksClient;
 import com.google.cloud.compute.v1.DisksSettings;
 import com.google.cloud.compute.v1.FirewallsClient;
@@ -21,6 +23,8 @@ import com.google.cloud.compute.v1.MachineTypesClient;
 import com.google.cloud.compute.v1.MachineTypesSettings;
 import com.google.cloud.compute.v1.NetworksClient;
 import com.google.cloud.compute.v1.NetworksSettings;
+import com.google.cloud.compute.v1.RegionsClient;
+import com.google.cloud.compute.v1.RegionsSettings;
 import com.google.cloud.compute.v1.RoutersClient;
 import com.google.cloud.compute.v1.RoutersSettings;
 import com.google.cloud.compute.v1.RoutesClient;
@@ -90,6 +94,14 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
 
     MachineTypesClient machineTypes() {
         return client(MachineTypesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), MachineTypesClient::create);
+    }
+
+    DiskTypesClient diskTypes() {
+        return client(DiskTypesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), DiskTypesClient::create);
+    }
+
+    RegionsClient regions() {
+        return client(RegionsSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), RegionsClient::create);
     }
 
     ImagesClient images() {

@@ -1,11 +1,13 @@
 package io.skep.drivers.google;
 
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -58,16 +60,17 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
 
     @Override
     public Entries defaults(Entries settings) {
+        GoogleSettings given = GoogleSettings.of(settings);
         Entries defaults = Entries.NONE
                 .with("image_project", Values.text("debian-cloud"))
                 .with("network", Values.text("default"))
                 .with("firewall", Values.bool(true))
-                .with("disk_type", Values.text("pd-balanced"))
-                .with("data_disk_type", Values.text("pd-balanced"))
+                .with("disk_type", Values.text(given.series().defaultDiskType()))
+                .with("data_disk_type", Values.text(given.series().defaultDiskType()))
                 .with("user", Values.text("skep"));
-        return GoogleSettings.of(settings).image().isPresent()
+        return given.image().isPresent()
                 ? defaults
-                : defaults.with("image_family", Values.text("debian-13"));
+                : defaults.with("image_family", Values.text(given.series().defaultImageFamily()));
     }
 
     @Override
@@ -146,6 +149,11 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException {
         return Optional.of(hosts().checkAccount(site));
+    }
+
+    @Override
+    public CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException {
+        return hosts().checkCapacity(machines);
     }
 
     @Override

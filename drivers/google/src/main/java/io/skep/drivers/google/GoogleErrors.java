@@ -103,6 +103,10 @@ final class GoogleErrors {
     }
 
     private static String advice(String project, ErrorResponse errorResponse) {
+        if (errorResponse.message().contains("constraints/")) {
+            return " An organization policy forbids this. Ask its administrator to exempt project " + project
+                    + (errorResponse.message().contains("vmExternalIpAccess") ? ", or set private_only = true." : ".");
+        }
         return switch (errorResponse.reason()) {
             case "accessNotConfigured", "SERVICE_DISABLED" ->
                 " Run `gcloud services enable compute.googleapis.com --project " + project + "`.";

@@ -2,11 +2,13 @@ package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -140,6 +142,10 @@ final class GoogleHosts {
         } catch (InvalidCredentialsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException {
+        return new GoogleCapacityCheck(site -> topologyInstances(site).api()).run(machines);
     }
 
     NamedInstance externalInstance(Site site, String name) throws RemoteException {

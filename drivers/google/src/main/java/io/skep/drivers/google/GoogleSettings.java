@@ -61,9 +61,9 @@ record GoogleSettings(
         Optional<String> serviceAccount,
         List<String> scopes,
         Optional<Long> disk,
-        @Default("pd-balanced") String diskType,
+        Optional<String> diskType,
         Optional<Long> dataDisk,
-        @Default("pd-balanced") String dataDiskType,
+        Optional<String> dataDiskType,
         boolean spot,
         @Default("skep") String user,
         String userData,
@@ -106,7 +106,10 @@ record GoogleSettings(
                     replacing(
                             "machine_type", TEXT, Values.text("e2-medium"), "The machine type, such as \"e2-small\"."),
                     replacing("image", TEXT, "An image name in image_project, or projects/PROJECT/global/images/NAME."),
-                    replacing("image_family", TEXT, "An image family, whose newest image is used. Default: debian-13."),
+                    replacing(
+                            "image_family",
+                            TEXT,
+                            "An image family, whose newest image is used. Default: debian-13, or debian-13-arm64."),
                     replacing("image_project", TEXT, "The project that owns the image. Default: debian-cloud."),
                     replacing("network", TEXT, "The network's name or path. Default: default."),
                     replacing("subnetwork", TEXT, "The subnetwork's name in the zone's region, or its path."),
@@ -136,9 +139,15 @@ record GoogleSettings(
                             STRINGS,
                             "The service account's access scopes, as URLs or short names. Default: cloud-platform."),
                     replacing("disk", SIZE, "Size of the boot disk. Default: the image's size."),
-                    replacing("disk_type", TEXT, "Type of the boot disk. Default: pd-balanced."),
+                    replacing(
+                            "disk_type",
+                            TEXT,
+                            "Type of the boot disk. Default: pd-balanced, or hyperdisk-balanced if machine_type needs it."),
                     replacing("data_disk", SIZE, "Size of a separate disk for Docker's data. Default: none."),
-                    replacing("data_disk_type", TEXT, "Type of the data disk. Default: pd-balanced."),
+                    replacing(
+                            "data_disk_type",
+                            TEXT,
+                            "Type of the data disk. Default: pd-balanced, or hyperdisk-balanced if machine_type needs it."),
                     replacing("spot", BOOL, "Whether to create a Spot VM, which Google may stop at any time."),
                     replacing("user", TEXT, "The SSH user. Default: skep."),
                     optional("user_data", TEXT, "A script, starting with #!, that runs once as root on first boot."),
@@ -195,6 +204,18 @@ record GoogleSettings(
         return zone.replaceFirst("-[a-z]$", "");
     }
 
+    MachineSeries series() {
+        return new MachineSeries(machineType);
+    }
+
+    String diskTypeOrDefault() {
+        return diskType.orElse(series().defaultDiskType());
+    }
+
+    String dataDiskTypeOrDefault() {
+        return dataDiskType.orElse(series().defaultDiskType());
+    }
+
     /** Returns the path of the image, or of the image family whose newest image is used. */
     String imagePath() {
         String imagesPath = "projects/" + imageProject.orElse("debian-cloud") + "/global/images/";
@@ -202,7 +223,7 @@ record GoogleSettings(
                 // Docker Machine omits the leading "projects/".
                 .map(name -> name.matches("[^/]+/global/images/.+") ? "projects/" + name : name)
                 .map(name -> name.contains("/") ? name : imagesPath + name)
-                .orElse(imagesPath + "family/" + imageFamily.orElse("debian-13"));
+                .orElse(imagesPath + "family/" + imageFamily.orElse(series().defaultImageFamily()));
     }
 
     String networkPath() {

@@ -257,7 +257,7 @@ final class InstanceLifecycle {
 
         private AttachedDisk bootDisk() {
             AttachedDiskInitializeParams.Builder params =
-                    diskParams(settings.diskType()).setSourceImage(settings.imagePath());
+                    diskParams(settings.diskTypeOrDefault()).setSourceImage(settings.imagePath());
             settings.disk().map(GoogleSettings::gigabytes).ifPresent(params::setDiskSizeGb);
             return AttachedDisk.newBuilder()
                     .setBoot(true)
@@ -270,7 +270,8 @@ final class InstanceLifecycle {
             return AttachedDisk.newBuilder()
                     .setAutoDelete(true)
                     .setDeviceName("skep-data")
-                    .setInitializeParams(diskParams(settings.dataDiskType()).setDiskSizeGb(sizeGb))
+                    .setInitializeParams(
+                            diskParams(settings.dataDiskTypeOrDefault()).setDiskSizeGb(sizeGb))
                     .build();
         }
 
@@ -281,14 +282,19 @@ final class InstanceLifecycle {
         }
 
         private Scheduling scheduling() {
-            return settings.spot()
-                    ? Scheduling.newBuilder()
-                            .setProvisioningModel("SPOT")
-                            .setInstanceTerminationAction("STOP")
-                            .setOnHostMaintenance("TERMINATE")
-                            .setAutomaticRestart(false)
-                            .build()
-                    : Scheduling.newBuilder().setAutomaticRestart(true).build();
+            if (settings.spot()) {
+                return Scheduling.newBuilder()
+                        .setProvisioningModel("SPOT")
+                        .setInstanceTerminationAction("STOP")
+                        .setOnHostMaintenance("TERMINATE")
+                        .setAutomaticRestart(false)
+                        .build();
+            }
+            Scheduling.Builder scheduling = Scheduling.newBuilder().setAutomaticRestart(true);
+            if (settings.series().cannotMigrate()) {
+                scheduling.setOnHostMaintenance("TERMINATE");
+            }
+            return scheduling.build();
         }
 
         private ServiceAccount serviceAccount() {

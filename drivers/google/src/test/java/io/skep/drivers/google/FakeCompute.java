@@ -54,6 +54,7 @@ public final class FakeCompute implements MockCloud {
     final Set<String> forbiddenPaths = new HashSet<>();
 
     final FakeComputeReads reads = new FakeComputeReads(this);
+    final FakeComputeLimits limits = new FakeComputeLimits(this);
 
     private @Nullable Guests guests;
     private final Set<String> guestNames = new HashSet<>();

@@ -49,6 +49,7 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         String target = scope + "/instances/" + FakeInstances.requireString(body, "name");
         requireAbsent(target, compute.instances.byPath);
         compute.instances.add(baseUrl, zone, body);
+        compute.limits.admit(zone, body);
         compute.instances.byPath.put(target, body);
         compute.faults.created(target);
         if (compute.faults.isOutOfCapacity()) {

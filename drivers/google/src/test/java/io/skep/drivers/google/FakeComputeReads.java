@@ -3,6 +3,7 @@ package io.skep.drivers.google;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,9 @@ final class FakeComputeReads {
                     "{items: [{name: 'europe-west1-b'}, {name: 'europe-west1-c'}, {name: 'europe-west1-d'}, {name: 'us-central1-a'}]}",
             "debian-cloud/global/images", "{items: [{name: 'debian-13-trixie', family: 'debian-13'}]}",
             "debian-cloud/global/images/family/debian-13",
-                    "{name: 'debian-13-trixie', architecture: 'X86_64', diskSizeGb: '10'}",
+                    "{name: 'debian-13-trixie', architecture: 'X86_64', diskSizeGb: '10', guestOsFeatures: [{type: 'GVNIC'}]}",
+            "debian-cloud/global/images/family/debian-13-arm64",
+                    "{name: 'debian-13-trixie-arm64', architecture: 'ARM64', diskSizeGb: '10', guestOsFeatures: [{type: 'GVNIC'}]}",
             "acme/global/networks", "{items: [{name: 'default'}]}",
             "acme/global/routes",
                     "{items: [{network: 'default', destRange: '0.0.0.0/0', nextHopGateway: 'default-internet-gateway'}]}",
@@ -29,10 +32,15 @@ final class FakeComputeReads {
         this.compute = compute;
         for (String zone : List.of("europe-west1-b", "europe-west1-c", "europe-west1-d", "us-central1-a")) {
             String path = "acme/zones/" + zone + "/machineTypes";
-            catalog.put(path, "{items: [{name: 'e2-small'}, {name: 'e2-medium'}, {name: 't2a-standard-1'}]}");
-            Map.of("e2-small", "X86_64", "e2-medium", "X86_64", "t2a-standard-1", "ARM64")
-                    .forEach((name, architecture) -> catalog.put(
-                            path + "/" + name, "{name: '" + name + "', architecture: '" + architecture + "'}"));
+            List<String> types = new ArrayList<>();
+            FakeComputeLimits.MACHINE_TYPES.forEach((name, type) -> {
+                types.add(type.toJson(name));
+                catalog.put(path + "/" + name, type.toJson(name));
+            });
+            catalog.put(path, "{items: " + types + "}");
+            catalog.put(
+                    "acme/zones/" + zone + "/diskTypes",
+                    "{items: [{name: 'pd-standard'}, {name: 'pd-balanced'}, {name: 'pd-ssd'}, {name: 'hyperdisk-balanced'}]}");
         }
     }
 
@@ -49,6 +57,9 @@ final class FakeComputeReads {
         String relativePath = path.substring("acme/".length());
         if (relativePath.equals("aggregated/instances")) {
             return groupByZone(page(visible(compute.instances.matching(query.getOrDefault("filter", ""))), query));
+        }
+        if (relativePath.matches("regions/[^/]+")) {
+            return compute.limits.region(ComputeApi.lastSegment(relativePath));
         }
         if (relativePath.equals("global/firewalls")) {
             return page(visible(compute.firewalls.byPath), query);

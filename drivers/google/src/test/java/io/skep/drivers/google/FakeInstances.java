@@ -82,8 +82,8 @@ final class FakeInstances {
                     requireString(instance, "hostname"),
                     "[a-z]([-a-z0-9]*[a-z0-9])?(\\.[a-z]([-a-z0-9]*[a-z0-9])?)+");
         }
-        for (JsonElement tag : instance.getAsJsonObject("tags").getAsJsonArray("items")) {
-            ComputeRequestSchema.validateName(tag.getAsString());
+        if (instance.getAsJsonObject("tags").get("items") instanceof JsonArray tags) {
+            tags.forEach(tag -> ComputeRequestSchema.validateName(tag.getAsString()));
         }
         JsonArray disks = instance.getAsJsonArray("disks");
         if (disks.isEmpty() || !disks.get(0).getAsJsonObject().get("boot").getAsBoolean()) {
