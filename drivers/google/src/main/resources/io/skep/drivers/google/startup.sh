@@ -14,6 +14,13 @@ until [ -s "$(getent passwd "$user" | cut -d: -f6)/.ssh/authorized_keys" ]; do
   sleep 1
 done
 
+# Ubuntu takes the full name that DHCP offers, unless it has a static one. The node would be named after that.
+name=$(uname -n)
+if [ "${name%%.*}" != "$name" ]; then
+  printf '%s\n' "${name%%.*}" > /etc/hostname
+  hostname "${name%%.*}"
+fi
+
 file=/etc/ssh/ssh_host_ed25519_key
 if [ "$(cat "$file.pub" 2>/dev/null || true)" != "$host_key_line" ]; then
   (umask 077 && printf '%s\n' "$host_key" > "$file.skep")

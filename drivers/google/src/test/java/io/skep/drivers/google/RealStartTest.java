@@ -30,6 +30,7 @@ class RealStartTest {
             until systemctl is-active --quiet ssh.service; do sleep 1; done
             printf '#!/bin/sh\\necho "$@" >> /root/told\\n' > /usr/local/bin/curl
             chmod +x /usr/local/bin/curl
+            hostname web-1.shop.internal
             systemd-run --quiet sh -c 'sleep 2; useradd --create-home skep; mkdir ~skep/.ssh; echo key > ~skep/.ssh/authorized_keys'
             """;
 
@@ -69,6 +70,9 @@ class RealStartTest {
         run(shell, StartupScript.render("skep", key, USER_DATA));
 
         assertThat(run(shell, "cat /root/told")).contains(key.publicLine(), "guest-attributes/skep/host-key");
+        assertThat(run(shell, "uname -n; cat /etc/hostname"))
+                .as("the name without its domain")
+                .isEqualTo("web-1\nweb-1\n");
         String address = host.endpoint().orElseThrow().address();
         assertThat(run(List.of("ssh-keyscan", "-t", "ed25519", address), ""))
                 .contains(key.publicLine().split(" ", -1)[1]);
