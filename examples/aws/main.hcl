@@ -16,12 +16,18 @@ variable "ssh_from" {
   description = "CIDR ranges that may connect over SSH. curl https://checkip.amazonaws.com prints your address."
 }
 
+variable "managers" {
+  type        = number
+  description = "The number of managers, each of which takes two on-demand vCPUs"
+  default     = 3
+}
+
 locals {
   zones = ["a", "b", "c"]
 }
 
 host "manager" {
-  count = 3
+  count = var.managers
   name  = "manager-${count.index + 1}"
 
   driver "aws" {

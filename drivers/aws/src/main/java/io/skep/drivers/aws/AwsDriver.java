@@ -1,11 +1,13 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -128,6 +130,11 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
         return Optional.of(hosts().checkAccount(site));
+    }
+
+    @Override
+    public CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        return hosts().checkCapacity(machines);
     }
 
     @Override

@@ -37,6 +37,7 @@ final class Ec2AccountCheck {
 
     CloudAccount run() throws RemoteException, InterruptedException {
         AwsCredentials credentials = clients.requireCredentials();
+        InstanceFit.checkDiskType(settings);
         if (settings.region().isEmpty()) {
             warnings.add("The AWS account was not checked, because region is not known yet.");
         } else {
@@ -142,10 +143,7 @@ final class Ec2AccountCheck {
                             + ". AMI IDs are specific to a region.",
                     e);
         }
-        if (!type.processorInfo().supportedArchitecturesAsStrings().contains(image.architectureAsString())) {
-            throw new UserError("image: " + image.imageId() + " is built for " + image.architectureAsString()
-                    + ", which " + name + " does not run. Change image or instance_type.");
-        }
+        new InstanceFit(settings, type, image).check();
     }
 
     private static InstanceTypeInfo findType(Ec2Region region, String name)

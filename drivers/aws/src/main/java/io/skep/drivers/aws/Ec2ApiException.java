@@ -37,6 +37,13 @@ final class Ec2ApiException extends RemoteException {
                 .contains(code);
     }
 
+    /** Returns whether the instance profile or its role does not exist or is not visible yet. EC2 has no code for that. */
+    boolean isProfileMissing() {
+        return code.equals("InvalidParameterValue")
+                && (apiMessage.contains("Invalid IAM Instance Profile")
+                        || apiMessage.contains("has no associated IAM Roles"));
+    }
+
     /** Returns whether the resource does not exist or is not visible yet. */
     boolean isNotFound() {
         return code.endsWith(".NotFound");

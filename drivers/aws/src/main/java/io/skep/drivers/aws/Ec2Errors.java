@@ -77,9 +77,18 @@ final class Ec2Errors {
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->
                 "The AWS credentials have expired, or this machine's clock is wrong."
                         + " Log in again (`aws sso login`), then run the command again";
+            case "Unsupported" ->
+                "AWS does not support this instance in this zone (Unsupported): " + apiMessage
+                        + " Choose another instance_type or other zones";
+            case "AuthFailure.ServiceLinkedRoleCreationNotPermitted" ->
+                "The AWS account has never used spot instances, and the credentials may not create the role for them."
+                        + " Run `aws iam create-service-linked-role --aws-service-name spot.amazonaws.com`";
+            case "PendingVerification" ->
+                "AWS is still verifying the account for " + region + ", as it does on first use."
+                        + " Wait for its email, then run the command again";
             case "OptInRequired" ->
                 "The AWS account has not opted in to " + region + " or to this image: " + apiMessage;
-            case "InsufficientInstanceCapacity", "InsufficientHostCapacity", "SpotMaxPriceTooLow", "Unsupported" ->
+            case "InsufficientInstanceCapacity", "InsufficientHostCapacity", "SpotMaxPriceTooLow" ->
                 "AWS cannot provide this instance in this zone right now (" + code + "): " + apiMessage
                         + " Choose another instance_type or other zones, or try again later";
             case "InstanceLimitExceeded",

@@ -1,9 +1,11 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -152,6 +154,10 @@ final class Ec2Hosts {
 
     CloudAccount checkAccount(Site site) throws RemoteException, InterruptedException {
         return new Ec2AccountCheck(clients, site).run();
+    }
+
+    CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        return new Ec2CapacityCheck(clients).run(machines);
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {

@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeOffering;
+import software.amazon.awssdk.services.ec2.model.LocationType;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Vpc;
 
@@ -15,8 +17,8 @@ record Ec2Placement(String subnet, String vpc, String zone) {
 
     /**
      * Chooses the placement deterministically. Uses the configured subnet if there is one. Otherwise uses the host's
-     * zone, or the first zone in which the VPC has a subnet. Within that zone, prefers the default subnet, then one
-     * whose public address setting matches the host's.
+     * zone, or the first zone that offers its instance type and in which the VPC has a subnet. Within that zone, prefers
+     * the default subnet, then one whose public address setting matches the host's.
      */
     static Ec2Placement choose(Ec2Region region, AwsSettings settings, String hostName)
             throws RemoteException, InterruptedException {
@@ -31,13 +33,16 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 filters.add(Ec2Region.filter("availability-zone", AwsSettings.zoneOf(hostName, settings.zoneNames())));
             }
         }
+        boolean isZoneFree = subnet.isEmpty() && settings.zones().isEmpty();
+        List<String> preferredZones = isZoneFree ? preferredZones(region, settings.instanceType()) : List.of();
         return region
                 .call(
                         "DescribeSubnets",
                         ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters)).subnets().stream()
                                 .toList())
                 .stream()
-                .min(Comparator.comparing(Subnet::availabilityZone)
+                .min(Comparator.comparing((Subnet candidate) -> !preferredZones.contains(candidate.availabilityZone()))
+                        .thenComparing(Subnet::availabilityZone)
                         .thenComparing(candidate -> !candidate.defaultForAz())
                         .thenComparing(candidate -> candidate.mapPublicIpOnLaunch() != settings.publicAddress())
                         .thenComparing(Subnet::subnetId))
@@ -51,6 +56,35 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                                                         + filter.values().getFirst())
                                                 .toList())
                                 + ". Choose another subnet or other zones."));
+    }
+
+    /** A policy that does not allow the question must still be able to launch hosts. */
+    private static List<String> preferredZones(Ec2Region region, String instanceType)
+            throws RemoteException, InterruptedException {
+        try {
+            return zonesOffering(region, instanceType);
+        } catch (Ec2ApiException e) {
+            if (!e.isForbidden()) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    /** Returns the sorted names of the zones that offer an instance type. */
+    static List<String> zonesOffering(Ec2Region region, String instanceType)
+            throws RemoteException, InterruptedException {
+        return region.call(
+                "DescribeInstanceTypeOfferings",
+                ec2 -> ec2
+                        .describeInstanceTypeOfferingsPaginator(
+                                request -> request.locationType(LocationType.AVAILABILITY_ZONE)
+                                        .filters(Ec2Region.filter("instance-type", instanceType)))
+                        .instanceTypeOfferings()
+                        .stream()
+                        .map(InstanceTypeOffering::location)
+                        .sorted()
+                        .toList());
     }
 
     /** Returns the CIDR blocks of a VPC. */

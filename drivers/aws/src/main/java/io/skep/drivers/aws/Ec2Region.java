@@ -91,7 +91,7 @@ record Ec2Region(
             try {
                 return call(action, request);
             } catch (Ec2ApiException e) {
-                if (!e.isNotFound() || !backoff.awaitNext()) {
+                if (!(e.isNotFound() || e.isProfileMissing()) || !backoff.awaitNext()) {
                     throw e;
                 }
             }

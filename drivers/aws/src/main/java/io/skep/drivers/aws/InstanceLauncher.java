@@ -69,6 +69,30 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                 false);
     }
 
+    /**
+     * Asks EC2 whether it would accept the request, and launches nothing. The VPC's default security group stands in for
+     * the host's, which may not exist yet.
+     *
+     * @throws Ec2ApiException if EC2 would refuse
+     */
+    void dryRun(Image image, Ec2Placement placement) throws RemoteException, InterruptedException {
+        RunInstancesRequest request = buildRequest(image, placement, List.of()).toBuilder()
+                .dryRun(true)
+                .build();
+        try {
+            region.call("RunInstances", ec2 -> ec2.runInstances(request));
+        } catch (Ec2ApiException e) {
+            if (!e.code().equals("DryRunOperation")) {
+                throw e;
+            }
+        }
+    }
+
+    /** Throws {@link UserError} if the user data is too long for EC2. */
+    void checkUserData() {
+        userData(SshKey.generate(tag.name()));
+    }
+
     private Optional<Instance> runInstance(RunInstancesRequest request, Ec2Placement placement)
             throws RemoteException, InterruptedException {
         try {
@@ -109,13 +133,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                 .metadataOptions(options -> options.httpEndpoint(InstanceMetadataEndpointState.ENABLED)
                         .httpTokens(HttpTokensState.REQUIRED)
                         .httpPutResponseHopLimit(1))
-                .networkInterfaces(InstanceNetworkInterfaceSpecification.builder()
-                        .deviceIndex(0)
-                        .subnetId(placement.subnet())
-                        .groups(groups)
-                        .associatePublicIpAddress(settings.publicAddress())
-                        .deleteOnTermination(true)
-                        .build())
+                .networkInterfaces(networkInterface(placement, groups))
                 .tagSpecifications(tagSpecifications(hostKey));
         settings.instanceProfile()
                 .ifPresent(profile -> request.iamInstanceProfile(builder ->
@@ -127,6 +145,15 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
             request.instanceMarketOptions(spotOptions());
         }
         return request.build();
+    }
+
+    private InstanceNetworkInterfaceSpecification networkInterface(Ec2Placement placement, List<String> groups) {
+        InstanceNetworkInterfaceSpecification.Builder network = InstanceNetworkInterfaceSpecification.builder()
+                .deviceIndex(0)
+                .subnetId(placement.subnet())
+                .associatePublicIpAddress(settings.publicAddress())
+                .deleteOnTermination(true);
+        return (groups.isEmpty() ? network : network.groups(groups)).build();
     }
 
     /**
@@ -222,7 +249,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
         return BlockDeviceMapping.builder().deviceName(device).ebs(disk.build()).build();
     }
 
-    private static int rootSizeOf(Image image) {
+    static int rootSizeOf(Image image) {
         return image.blockDeviceMappings().stream()
                 .filter(mapping -> mapping.deviceName().equals(image.rootDeviceName()))
                 .map(BlockDeviceMapping::ebs)

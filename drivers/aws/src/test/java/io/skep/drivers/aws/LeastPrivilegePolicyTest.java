@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,8 @@ class LeastPrivilegePolicyTest {
                 "tags", Values.textEntries(Map.of("team", "shop")))));
         Driver driver = account.driver();
 
+        driver.checkAccount(initial);
+        driver.checkCapacity(List.of(new NewMachine(initial, tag, Optional.empty())));
         Found host = driver.create(initial, tag);
         assertThat(driver.find(initial, tag)).contains(host);
         assertThat(driver.listHosts(initial)).hasSize(1);

@@ -18,6 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -29,13 +31,13 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /**
  * An HTTP client that redirects requests for any region to the EC2 emulator. Like AWS, it honors client tokens and
- * refuses to delete a group that another group refers to. It records requests, and can simulate a killed process, a
+ * refuses to delete a group that another group refers to, or to launch a type in a zone that lacks it. It records requests, and can simulate a killed process, a
  * lost response or an error.
  */
 final class StrictEc2 implements SdkHttpClient {
 
     /** A fault to inject into the next request for an action. */
-    private record Fault(String action, String code) {}
+    private record Fault(String action, String code, String message) {}
 
     private record Response(int status, String body) {}
 
@@ -58,6 +60,10 @@ final class StrictEc2 implements SdkHttpClient {
     private static final String LATE = "late";
     private static final String PAGED = "paged";
     private static final int NEVER = 0;
+    private static final Pattern ZONE = Pattern.compile("<availabilityZone>([^<]+)<");
+
+    /** The size that the emulator reports for every image. */
+    private static final int SNAPSHOT_GIB = 15;
 
     /** The parameters of all mutating requests, in order. */
     final List<Map<String, String>> mutations = new CopyOnWriteArrayList<>();
@@ -104,12 +110,12 @@ final class StrictEc2 implements SdkHttpClient {
 
     /** Makes the next request for an action return an empty result. */
     void hide(String action) {
-        faults.add(new Fault(action, HIDDEN));
+        faults.add(new Fault(action, HIDDEN, ""));
     }
 
     /** Makes the next request for an action time out. It still reaches the server when {@link #deliverDelayed} is called. */
     void delay(String action) {
-        faults.add(new Fault(action, LATE));
+        faults.add(new Fault(action, LATE, ""));
     }
 
     /** Delivers the delayed requests and returns their number. */
@@ -122,7 +128,7 @@ final class StrictEc2 implements SdkHttpClient {
 
     /** Makes the next response to an action an empty page with a continuation token, as filters can cause. */
     void returnEmptyPage(String action) {
-        faults.add(new Fault(action, PAGED));
+        faults.add(new Fault(action, PAGED, ""));
     }
 
     Ec2Faults cloudFaults() {
@@ -130,7 +136,11 @@ final class StrictEc2 implements SdkHttpClient {
     }
 
     void failNext(String action, String code) {
-        faults.add(new Fault(action, code));
+        failNext(action, code, messageFor(code));
+    }
+
+    void failNext(String action, String code, String message) {
+        faults.add(new Fault(action, code, message));
     }
 
     List<String> mutationActions() {
@@ -175,8 +185,12 @@ final class StrictEc2 implements SdkHttpClient {
                     delayed.add(request);
                     throw new SocketTimeoutException("Read timed out");
                 }
-                default -> error(fault.code());
+                default -> error(fault.code(), fault.message());
             };
+        }
+        if (params.containsKey("DryRun")) {
+            // A dry run changes nothing, and meets neither a shortage nor a quota.
+            return send(request);
         }
         Optional<String> refusal = cloudFaults().refusal(action);
         if (refusal.isPresent()) {
@@ -207,13 +221,40 @@ final class StrictEc2 implements SdkHttpClient {
         }
         TokenUse earlier = state.tokens().get(token);
         if (earlier == null) {
-            Response response = send(request);
+            Response response = sendLaunch(request, params);
             if (response.status() == 200) {
                 state.tokens().put(token, new TokenUse(params, response));
             }
             return response;
         }
         return earlier.request().equals(params) ? earlier.response() : error("IdempotentParameterMismatch");
+    }
+
+    /** Sends the request, but refuses a zone that lacks the type, and a root disk that is smaller than its snapshot. */
+    private Response sendLaunch(HttpExecuteRequest request, Map<String, String> params) throws IOException {
+        String subnet = params.get("NetworkInterface.1.SubnetId");
+        if (subnet == null) {
+            return send(request);
+        }
+        String offerings = describe(
+                request,
+                "DescribeInstanceTypeOfferings&LocationType=availability-zone"
+                        + "&Filter.1.Name=instance-type&Filter.1.Value.1=" + params.get("InstanceType"));
+        Matcher zone = ZONE.matcher(describe(request, "DescribeSubnets&SubnetId.1=" + subnet));
+        if (zone.find() && !offerings.contains(">" + zone.group(1) + "<")) {
+            return error(
+                    "Unsupported",
+                    "Your requested instance type is not supported in your requested Availability Zone.");
+        }
+        String rootSize = params.get("BlockDeviceMapping.1.Ebs.VolumeSize");
+        if (rootSize != null && Integer.parseInt(rootSize) < SNAPSHOT_GIB) {
+            return error("InvalidBlockDeviceMapping", "Volume of size " + rootSize + "GB is smaller than snapshot.");
+        }
+        return send(request);
+    }
+
+    private String describe(HttpExecuteRequest signed, String actionAndParameters) throws IOException {
+        return send(signed, "Version=2016-11-15&Action=" + actionAndParameters).body();
     }
 
     /** Sends the request, but refuses to delete a group that a rule of another group refers to. */
@@ -242,7 +283,11 @@ final class StrictEc2 implements SdkHttpClient {
 
     private Response send(HttpExecuteRequest request) throws IOException {
         // The emulator does not know the page token that this class made up.
-        byte[] form = formBody(request).replace("&NextToken=" + PAGED, "").getBytes(StandardCharsets.UTF_8);
+        return send(request, formBody(request).replace("&NextToken=" + PAGED, ""));
+    }
+
+    private Response send(HttpExecuteRequest request, String formText) throws IOException {
+        byte[] form = formText.getBytes(StandardCharsets.UTF_8);
         SdkHttpRequest redirected = request.httpRequest().toBuilder()
                 .putHeader("Content-Length", Integer.toString(form.length))
                 .putHeader(MotoServer.ACCOUNT_HEADER, state.account())
@@ -265,10 +310,17 @@ final class StrictEc2 implements SdkHttpClient {
         return new Response(200, "<%1$sResponse><nextToken>%2$s</nextToken></%1$sResponse>".formatted(action, PAGED));
     }
 
-    private static Response error(String code) {
-        String message = code.equals("InvalidParameterCombination")
+    private static String messageFor(String code) {
+        return code.equals("InvalidParameterCombination")
                 ? "The specified instance type is not eligible for Free Tier."
                 : "As the test wants it.";
+    }
+
+    private static Response error(String code) {
+        return error(code, messageFor(code));
+    }
+
+    private static Response error(String code, String message) {
         String text = "<Response><Errors><Error><Code>" + code
                 + "</Code><Message>" + message + "</Message></Error></Errors>"
                 + "<RequestID>r-1</RequestID></Response>";
