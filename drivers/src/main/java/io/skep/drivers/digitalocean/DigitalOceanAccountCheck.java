@@ -10,12 +10,18 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Checks a host's settings against the account, with reads only. Used once. */
 final class DigitalOceanAccountCheck {
+
+    /** What else fails without a scope that a check needs. */
+    private static final Map<String, String> OTHER_USES = Map.of(
+            "image", " Creating a Droplet needs it too.",
+            "vpc", " The setting vpc and the output network_id need it too.");
 
     private final DigitalOceanClient client;
     private final DropletSettings settings;
@@ -30,7 +36,7 @@ final class DigitalOceanAccountCheck {
         String description = checkAccount();
         Optional<String> region = Optional.of(settings.region()).filter(slug -> !slug.isEmpty());
         if (region.isPresent()) {
-            lookUp("region", region.get(), "regions", "/regions", "doctl compute region list");
+            checkRegion(region.get());
         }
         Optional<JsonNode> size = checkSize(region);
         checkImage(region, size);
@@ -67,13 +73,17 @@ final class DigitalOceanAccountCheck {
         if (slug.isEmpty()) {
             return Optional.empty();
         }
-        Optional<JsonNode> size = lookUp("size", slug, "sizes", "/sizes", "doctl compute size list");
-        if (size.isPresent() && region.isPresent() && !regionsOf(size.get()).contains(region.get())) {
-            throw new UserError("size: DigitalOcean does not offer \"" + slug + "\" in " + region.get()
-                    + ". Choose another size, or one of its regions: " + String.join(", ", regionsOf(size.get()))
-                    + ".");
+        Optional<List<JsonNode>> sizes = ifAllowed("size", "sizes", () -> client.list("/sizes", "sizes"));
+        if (sizes.isEmpty()) {
+            return Optional.empty();
         }
-        return size;
+        JsonNode size = withSlug("size", slug, sizes.get(), "doctl compute size list");
+        if (region.isPresent() && !(isAvailable(size) && regionsOf(size).contains(region.get()))) {
+            throw new UserError("size: DigitalOcean does not offer \"" + slug + "\" in " + region.get() + ". "
+                    + DropletSizes.catalog(sizes.get()).alternatives(slug, region.get())
+                    + " Set another size or region.");
+        }
+        return Optional.of(size);
     }
 
     private void checkImage(Optional<String> region, Optional<JsonNode> size)
@@ -111,6 +121,7 @@ final class DigitalOceanAccountCheck {
     private void checkVpc(Optional<String> region) throws RemoteException, InterruptedException {
         Optional<String> id = settings.vpc();
         if (id.isEmpty()) {
+            ifAllowed("the default VPC", "vpc", () -> client.get("/vpcs?per_page=1"));
             return;
         }
         Optional<Optional<JsonNode>> response = ifAllowed("vpc", "vpc", () -> client.find("/vpcs/" + encode(id.get())));
@@ -143,20 +154,23 @@ final class DigitalOceanAccountCheck {
         }
     }
 
-    /** Returns the available region or size with a slug, or empty if the token may not list them. */
-    private Optional<JsonNode> lookUp(String setting, String slug, String field, String path, String command)
-            throws RemoteException, InterruptedException {
-        Optional<List<JsonNode>> listed = ifAllowed(setting, field, () -> client.list(path, field));
-        if (listed.isEmpty()) {
-            return Optional.empty();
-        }
-        List<JsonNode> available = listed.get().stream()
-                .filter(item -> item.path("available").asBoolean(true))
-                .toList();
-        return Optional.of(available.stream()
+    private void checkRegion(String slug) throws RemoteException, InterruptedException {
+        ifAllowed("region", "regions", () -> client.list("/regions", "regions"))
+                .map(regions -> regions.stream()
+                        .filter(DigitalOceanAccountCheck::isAvailable)
+                        .toList())
+                .ifPresent(available -> withSlug("region", slug, available, "doctl compute region list"));
+    }
+
+    private static boolean isAvailable(JsonNode item) {
+        return item.path("available").asBoolean(true);
+    }
+
+    private static JsonNode withSlug(String setting, String slug, List<JsonNode> items, String command) {
+        return items.stream()
                 .filter(item -> item.path("slug").asString("").equals(slug))
                 .findFirst()
-                .orElseThrow(() -> unknown(setting, slug, available, command)));
+                .orElseThrow(() -> unknown(setting, slug, items, command));
     }
 
     /** Makes a read. If the token lacks the scope for it, adds a warning and returns empty. */
@@ -171,8 +185,8 @@ final class DigitalOceanAccountCheck {
             if (e.status() != 403) {
                 throw e;
             }
-            warnings.add(
-                    "Cannot check " + subject + ", because the DigitalOcean token lacks the scope " + scope + ":read.");
+            warnings.add("Cannot check " + subject + ", because the DigitalOcean token lacks the scope " + scope
+                    + ":read." + OTHER_USES.getOrDefault(scope, ""));
             return Optional.empty();
         }
     }

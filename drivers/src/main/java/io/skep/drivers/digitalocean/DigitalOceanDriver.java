@@ -1,13 +1,16 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
+import io.skep.drivers.DefaultSize;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -43,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  * Machine's {@code config.json}. No setting is needed to locate it. The key pair is {@code SSHKeyID}, but only if {@code
  * SSHKeyFingerprint} is empty: otherwise the key is the user's own, and must stay.
  */
-public final class DigitalOceanDriver extends CloudDriver implements PowerControl, ExternalHosts {
+public final class DigitalOceanDriver extends CloudDriver implements PowerControl, ExternalHosts, DefaultSize {
 
     private final Map<String, String> environment;
     private final Channel channel;
@@ -159,6 +162,30 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
         requireToken(site);
         return Optional.of(new DigitalOceanAccountCheck(client(site), DropletSettings.known(site.settings())).run());
+    }
+
+    @Override
+    public CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        return new DropletCapacity(client(machines.getFirst().site())).check(machines);
+    }
+
+    @Override
+    public String sizeSetting() {
+        return DropletSettings.SIZE;
+    }
+
+    @Override
+    public String usualSize() {
+        return DropletSettings.USUAL_SIZE;
+    }
+
+    @Override
+    public String chooseSize(Site site, Optional<String> previous) throws RemoteException, InterruptedException {
+        requireToken(site);
+        return DropletSizes.catalog(client(site).list("/sizes", "sizes"))
+                .choose(DropletSettings.known(site.settings()).region(), previous, DropletSizes.MINIMUM)
+                .or(() -> previous)
+                .orElseGet(this::usualSize);
     }
 
     private void requireToken(Site site) throws DriverUnavailableException {

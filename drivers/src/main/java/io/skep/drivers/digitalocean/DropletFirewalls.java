@@ -94,7 +94,9 @@ record DropletFirewalls(DigitalOceanClient client) {
 
     private static Map<String, Object> rule(
             String protocol, String ports, String peerField, Map<String, Object> peers) {
-        return Map.of("protocol", protocol, "ports", ports, peerField, peers);
+        // The API has at times refused "0" for all ports, and has always taken the range.
+        String range = ports.equals("0") && !protocol.equals("icmp") ? "1-65535" : ports;
+        return Map.of("protocol", protocol, "ports", range, peerField, peers);
     }
 
     private static String firewallName(String suffix) {

@@ -49,12 +49,17 @@ record DropletSettings(
             ssh-user    user
             """;
 
+    static final String SIZE = "size";
+    static final String USUAL_SIZE = "s-1vcpu-2gb";
     static final int MAX_USER_DATA_BYTES = 64 * 1024;
     static final int MAX_TAG_LENGTH = 255;
 
     static final Schema SCHEMA = CloudAccess.schema(
                     required("region", TEXT, "Region, such as fra1.").replacing(),
-                    replacing("size", TEXT, Values.text("s-1vcpu-2gb"), "Size of the Droplet."),
+                    replacing(
+                            SIZE,
+                            TEXT,
+                            "Size of the Droplet. Default: the cheapest on offer with 2 GB and a disk of 50 GB."),
                     replacing("image", TEXT, Values.text("debian-13-x64"), "The image's slug or ID."),
                     replacing("vpc", TEXT, "The VPC's ID. Default: the region's default VPC."),
                     USER,
@@ -76,7 +81,8 @@ record DropletSettings(
     private static final SpecReader<DropletSettings> WITHOUT_DEFAULTS = SpecReader.of(DropletSettings.class);
 
     static DropletSettings of(Entries settings) {
-        return READER.readKnownParts(settings);
+        return READER.readKnownParts(
+                Entries.NONE.with(SIZE, Values.text(USUAL_SIZE)).overlaidWith(settings));
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */

@@ -16,11 +16,11 @@ import io.skep.plans.retry.RetryPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -49,32 +49,51 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
      */
     Optional<Droplet> find(HostTag tag) throws RemoteException, InterruptedException {
         String name = nameOf(tag);
-        for (Droplet droplet : findByName(name)) {
+        List<Droplet> gpuDroplets = listGpuDroplets();
+        for (Droplet droplet : findByName(name, gpuDroplets)) {
             if (!droplet.tags().contains(DropletTags.of(tag))) {
                 throw new ForeignHost("A Droplet named " + name + " (" + droplet.id() + ") already exists, and "
                         + HostLabels.describeOwner(DropletTags.parseHostTag(droplet.tags()))
                         + ". Remove it with `doctl compute droplet delete " + droplet.id() + "`, or rename this host.");
             }
         }
-        return findByTag(DropletTags.of(tag)).stream().findFirst();
+        return findByTag(DropletTags.of(tag), gpuDroplets).stream().findFirst();
     }
 
     /** Returns the Droplets with a tag, oldest first, without checking for name conflicts. */
     List<Droplet> findByTag(String tagName) throws RemoteException, InterruptedException {
-        return client.list("/droplets?tag_name=" + tagName, "droplets").stream()
-                .map(Droplet::new)
-                .sorted(Comparator.comparingLong(droplet -> Long.parseLong(droplet.id())))
-                .toList();
+        return findByTag(tagName, listGpuDroplets());
+    }
+
+    private List<Droplet> findByTag(String tagName, List<Droplet> gpuDroplets)
+            throws RemoteException, InterruptedException {
+        SortedMap<Long, Droplet> byId = new TreeMap<>();
+        list("?tag_name=" + tagName).forEach(droplet -> byId.put(Long.valueOf(droplet.id()), droplet));
+        gpuDroplets.stream()
+                .filter(droplet -> droplet.tags().contains(tagName))
+                .forEach(droplet -> byId.put(Long.valueOf(droplet.id()), droplet));
+        return List.copyOf(byId.values());
     }
 
     List<Droplet> listAll() throws RemoteException, InterruptedException {
-        return client.list("/droplets", "droplets").stream().map(Droplet::new).toList();
+        return Stream.concat(list("").stream(), listGpuDroplets().stream()).toList();
     }
 
-    private List<Droplet> findByName(String name) throws RemoteException, InterruptedException {
-        return client.list("/droplets?name=" + name, "droplets").stream()
-                .map(Droplet::new)
+    private List<Droplet> findByName(String name, List<Droplet> gpuDroplets)
+            throws RemoteException, InterruptedException {
+        return Stream.concat(list("?name=" + name).stream(), gpuDroplets.stream())
                 .filter(droplet -> droplet.name().equalsIgnoreCase(name))
+                .toList();
+    }
+
+    /** The plain list omits these, and the specification leaves open whether a filtered one does. */
+    private List<Droplet> listGpuDroplets() throws RemoteException, InterruptedException {
+        return list("?type=gpus");
+    }
+
+    private List<Droplet> list(String query) throws RemoteException, InterruptedException {
+        return client.list("/droplets" + query, "droplets").stream()
+                .map(Droplet::new)
                 .toList();
     }
 

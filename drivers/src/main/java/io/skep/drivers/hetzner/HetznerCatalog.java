@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 record HetznerCatalog(HetznerClient client) {
 
     CloudAccount check(HetznerSettings settings) throws RemoteException, InterruptedException {
-        List<JsonNode> types = client.all("server_types", "");
+        ServerTypes types = ServerTypes.read(client);
         List<String> warnings = new ArrayList<>();
         String location = settings.location();
         String zone = location.isEmpty()
@@ -25,10 +25,10 @@ record HetznerCatalog(HetznerClient client) {
         }
         String architecture = "";
         if (!settings.serverType().isEmpty()) {
-            JsonNode type = choose(types, "server_type", settings.serverType());
+            JsonNode type = choose(types.types(), "server_type", settings.serverType());
             architecture = type.path("architecture").asString("");
             if (!location.isEmpty()) {
-                checkAvailability(type, location, warnings);
+                types.checkOnSale(type, location).ifPresent(warnings::add);
             }
         }
         if (!settings.image().isEmpty()) {
@@ -52,19 +52,6 @@ record HetznerCatalog(HetznerClient client) {
         return network.path("routes")
                 .valueStream()
                 .anyMatch(route -> route.path("destination").asString("").equals("0.0.0.0/0"));
-    }
-
-    private static void checkAvailability(JsonNode type, String location, List<String> warnings) {
-        String name = type.path("name").asString("");
-        JsonNode offer =
-                choose(type.path("locations").valueStream().toList(), "location for server_type " + name, location);
-        String end = offer.at("/deprecation/unavailable_after").asString("");
-        if (!end.isEmpty()) {
-            warnings.add("The server_type " + name + " is deprecated in " + location
-                    + ". Hetzner creates no such servers after " + end + ".");
-        } else if (!offer.path("available").asBoolean(true)) {
-            warnings.add("Hetzner currently has no " + name + " available in " + location + ".");
-        }
     }
 
     private void checkImage(String image, String architecture) throws RemoteException, InterruptedException {

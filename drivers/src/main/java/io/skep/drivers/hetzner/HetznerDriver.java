@@ -1,11 +1,14 @@
 package io.skep.drivers.hetzner;
 
+import io.skep.drivers.CapacityReport;
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
+import io.skep.drivers.DefaultSize;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -37,7 +40,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Provisions hosts as Hetzner Cloud servers on a private network, behind firewalls. */
-public final class HetznerDriver extends CloudDriver implements PowerControl {
+public final class HetznerDriver extends CloudDriver implements PowerControl, DefaultSize {
     private final HetznerClient project;
 
     /** Creates a driver that reads its token from the environment. */
@@ -81,6 +84,31 @@ public final class HetznerDriver extends CloudDriver implements PowerControl {
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
         return Optional.of(new HetznerCatalog(reader(site)).check(HetznerSettings.known(site.settings())));
+    }
+
+    /** The API reports neither a project's limits nor how many servers are in stock. */
+    @Override
+    public CapacityReport checkCapacity(List<NewMachine> machines) {
+        return new CapacityReport(
+                List.of(), List.of("Hetzner still has the server type in stock, and the project's limits allow it"));
+    }
+
+    @Override
+    public String sizeSetting() {
+        return HetznerSettings.SERVER_TYPE;
+    }
+
+    @Override
+    public String usualSize() {
+        return HetznerSettings.USUAL_TYPE;
+    }
+
+    @Override
+    public String chooseSize(Site site, Optional<String> previous) throws RemoteException, InterruptedException {
+        return ServerTypes.read(reader(site))
+                .choose(HetznerSettings.known(site.settings()).location(), previous)
+                .or(() -> previous)
+                .orElseGet(this::usualSize);
     }
 
     @Override

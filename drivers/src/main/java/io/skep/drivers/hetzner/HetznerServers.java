@@ -39,7 +39,7 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         return server;
     }
 
-    /** Requests the server, and returns the response with its actions. */
+    /** Requests the server, switched off, and returns the response with its actions. */
     JsonNode create(HetznerSettings settings, String publicKey) throws RemoteException, InterruptedException {
         HetznerResources resources = new HetznerResources(client, tag);
         // Hetzner refuses a firewall on a server without a public interface.
@@ -61,6 +61,8 @@ record HetznerServers(HetznerClient client, HostTag tag) {
                 "user_data", userData,
                 "networks", List.of(resources.network(settings)),
                 "ssh_keys", List.of(resources.sshKey(publicKey))));
+        // A server that boots while its network is being attached can come up without the private interface.
+        request.put("start_after_create", false);
         request.putAll(exposure);
         request.putAll(Map.of(
                 "location", settings.location(), "server_type", settings.serverType(), "image", settings.image()));

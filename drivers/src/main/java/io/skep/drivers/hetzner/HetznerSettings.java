@@ -41,11 +41,17 @@ record HetznerSettings(
         @Default("22") int port,
         Optional<JumpHost> jump)
         implements CloudAccess {
+    static final String SERVER_TYPE = "server_type";
+    static final String USUAL_TYPE = "cx23";
+
     private static final int MAX_USER_DATA = 32 * 1024;
 
     static final Schema SCHEMA = CloudAccess.schema(
             required("location", TEXT, "Location, such as fsn1.").replacing(),
-            replacing("server_type", TEXT, Values.text("cx23"), "The server type's name."),
+            replacing(
+                    SERVER_TYPE,
+                    TEXT,
+                    "The server type's name. Default: the cheapest x86 type on offer with 2 cores and 4 GB."),
             replacing("image", TEXT, Values.text("debian-13"), "The image's name or ID."),
             USER,
             replacing("network", TEXT, "The name of an existing private network. Default: one that skep creates."),
@@ -60,7 +66,8 @@ record HetznerSettings(
     private static final SpecReader<HetznerSettings> WITHOUT_DEFAULTS = SpecReader.of(HetznerSettings.class);
 
     static HetznerSettings of(Entries settings) {
-        return READER.readKnownParts(settings);
+        return READER.readKnownParts(
+                Entries.NONE.with(SERVER_TYPE, Values.text(USUAL_TYPE)).overlaidWith(settings));
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */

@@ -94,6 +94,13 @@ public record HostSpec(String driver, String name, Entries settings) {
         return new Entries(settings);
     }
 
+    /** Returns the settings without those that are sensitive or not known yet. */
+    Entries knownSettings() {
+        TreeMap<String, Value> known = new TreeMap<>(settings.entries());
+        known.values().removeIf(value -> OpaqueValues.containsUnknown(value) || OpaqueValues.containsSecret(value));
+        return new Entries(known);
+    }
+
     /** Returns whether the host's first SSH host key came in user data that its containers may be able to read. */
     boolean exposesHostKey() {
         return Drivers.named(driver).exposesHostKey()

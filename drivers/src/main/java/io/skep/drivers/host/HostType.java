@@ -239,8 +239,12 @@ public final class HostType
     }
 
     @Override
-    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) {
-        return new PinnedSpec(Entries.NONE, ChangedAddress.warnings(desired.address(), observed));
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
+        return new PinnedSpec(
+                Entries.NONE,
+                HostSize.defaults(context, desired, target, observed),
+                ChangedAddress.warnings(desired.address(), observed));
     }
 
     @Override

@@ -9,7 +9,8 @@ public final class HostWarnings {
                     "account-not-checked",
                     "Cannot check the account",
                     "Before it creates hosts, skep asks the cloud whether it can. The credentials are missing, or"
-                            + " the cloud did not respond. A plan needs neither, but the apply does.",
+                            + " the cloud did not respond. A plan needs neither, but the apply does, and does not start if it"
+                            + " would also destroy a host.",
                     "Set the driver's credentials before you apply. Accept the warning if you plan without"
                             + " credentials on purpose.")
             .outsidePlans();
@@ -22,6 +23,16 @@ public final class HostWarnings {
                             + " fail.",
                     "Correct the setting that the warning names. Accept the warning in the host's block if the"
                             + " setting is right, or if the credentials are limited on purpose.")
+            .outsidePlans();
+
+    public static final WarningType MACHINE_DELETED_FIRST = WarningType.notice(
+                    "machine-deleted-first",
+                    "A machine is deleted before its successor exists",
+                    "To replace a host, skep deletes its machine and then creates another. It has checked what the"
+                            + " cloud can tell, but no check reserves capacity. If the cloud refuses the new machine, the"
+                            + " swarm lacks that node until a later apply succeeds.",
+                    "If the swarm cannot do without the node, add a host with another name, apply, and then remove"
+                            + " the old host. `create_before_destroy` does not apply to hosts.")
             .outsidePlans();
 
     public static final WarningType HOST_ADDRESS_CHANGED = WarningType.notice(

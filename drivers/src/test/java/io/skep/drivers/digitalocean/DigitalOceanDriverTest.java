@@ -403,7 +403,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void refuses_a_size_or_image_of_another_region_a_locked_account_and_an_expired_token() {
         Value large = Values.text("s-2vcpu-4gb");
         assertThatThrownBy(() -> check(Map.of("size", large, "region", Values.text("nyc3"))))
-                .hasMessageContaining("its regions: fra1");
+                .hasMessageContaining("s-2vcpu-4gb is available in fra1");
         assertThatThrownBy(() -> check(Map.of("size", large, "image", Values.text("4242"))))
                 .hasMessageContaining("its regions: nyc3");
         cloud.catalog.put("account", Map.of("status", "locked"));

@@ -90,8 +90,9 @@ public final class FakeDigitalOcean implements MockCloud {
             "regions/fra1", Map.of("slug", "fra1", "available", true),
             "regions/nyc3", Map.of("slug", "nyc3", "available", true),
             "regions/nyc2", Map.of("slug", "nyc2", "available", false),
-            "sizes/s-1vcpu-2gb", Map.of("slug", "s-1vcpu-2gb", "disk", 50, "regions", List.of("fra1", "nyc3")),
-            "sizes/s-2vcpu-4gb", Map.of("slug", "s-2vcpu-4gb", "disk", 80, "regions", List.of("fra1")),
+            "sizes/s-1vcpu-2gb", size("s-1vcpu-2gb", 1, 2048, 50, 12, "fra1", "nyc3"),
+            "sizes/s-2vcpu-4gb", size("s-2vcpu-4gb", 2, 4096, 80, 24, "fra1"),
+            "sizes/s-1vcpu-1gb", size("s-1vcpu-1gb", 1, 1024, 25, 6, "fra1", "nyc3"),
             "images/debian-13-x64", Map.of("slug", "debian-13-x64", "regions", List.of("fra1", "nyc3")),
             "images/4242", Map.of("min_disk_size", 80, "regions", List.of("nyc3")),
             "vpcs/vpc-1", Map.of("region", "nyc3")));
@@ -126,6 +127,22 @@ public final class FakeDigitalOcean implements MockCloud {
 
     public synchronized void limitDroplets(int limit) {
         dropletLimit = limit;
+    }
+
+    private static Map<String, Object> size(
+            String slug, int cores, int memory, int disk, int price, String... regions) {
+        return new TreeMap<>(Map.of(
+                "slug", slug,
+                "vcpus", cores,
+                "memory", memory,
+                "disk", disk,
+                "price_monthly", price,
+                "regions", List.of(regions)));
+    }
+
+    /** Takes a size out of every region. Its Droplets keep running. */
+    public synchronized void sellOut(String size) {
+        object("sizes/" + size).put("regions", List.of());
     }
 
     /** Returns a driver for this mock that waits in simulated time. */
@@ -244,7 +261,7 @@ public final class FakeDigitalOcean implements MockCloud {
         String collection = path.replaceAll("/.*", "");
         String kind = collection.replaceAll("s$", "");
         return switch (exchange.getRequestMethod() + (path.contains("/") ? " one" : "")) {
-            case "GET" -> path.equals("account") ? Map.of(kind, object(path)) : page(collection, query(exchange));
+            case "GET" -> path.equals("account") ? Map.of(kind, account()) : page(collection, query(exchange));
             case "GET one" -> Map.of(kind, read(path));
             case "POST" -> Map.of(kind, create(collection, kind, body));
             case "POST one" -> runAction(path.replace("/actions", ""), body);
@@ -252,6 +269,12 @@ public final class FakeDigitalOcean implements MockCloud {
             case "DELETE one" -> delete(path);
             default -> throw new AssertionError("not in the specification: " + path);
         };
+    }
+
+    private Map<String, Object> account() {
+        Map<String, Object> account = new TreeMap<>(object("account"));
+        account.put("droplet_limit", dropletLimit);
+        return account;
     }
 
     private static Map<String, String> query(HttpExchange exchange) {
@@ -265,10 +288,12 @@ public final class FakeDigitalOcean implements MockCloud {
 
     /** Returns one page of a list. Pages hold at most two items, whatever size was requested. */
     private Object page(String collection, Map<String, String> query) {
-        if (query.containsKey("name") && query.containsKey("tag_name")) {
-            throw new ApiError(422, "unprocessable_entity", "name cannot be combined with tag_name");
+        if ((query.containsKey("name") || query.containsKey("type")) && query.containsKey("tag_name")) {
+            throw new ApiError(422, "unprocessable_entity", "name and type cannot be combined with tag_name");
         }
+        boolean gpus = query.getOrDefault("type", "").equals("gpus");
         List<Map<String, Object>> existing = all(collection).stream()
+                .filter(each -> text(each, "size_slug").startsWith("gpu-") == gpus)
                 .filter(each -> query.getOrDefault("name", text(each, "name")).equalsIgnoreCase(text(each, "name")))
                 .filter(each -> !query.containsKey("tag_name") || tags(each).contains(query.get("tag_name")))
                 .toList();
@@ -352,7 +377,12 @@ public final class FakeDigitalOcean implements MockCloud {
                         key.asString() + " are invalid key identifiers for Droplet creation.");
             }
         }
-        if (faults.isOutOfCapacity()) {
+        if (forbidden.contains("images") || (forbidden.contains("vpcs") && body.has("vpc_uuid"))) {
+            throw new ApiError(403, "forbidden", "You are not authorized to perform this operation");
+        }
+        Map<String, Object> size = catalog.getOrDefault("sizes/" + text(resource, "size"), Map.of());
+        boolean offered = size.get("regions") instanceof List<?> regions && regions.contains(text(resource, "region"));
+        if (faults.isOutOfCapacity() || (!size.isEmpty() && !offered)) {
             throw new ApiError(422, "unprocessable_entity", "Size is not available in this region.");
         }
         if (faults.isOverQuota() || all("droplets").size() >= dropletLimit) {

@@ -9,12 +9,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,7 +37,8 @@ public final class FakeHetzner implements MockCloud {
                     "networks",
                     "firewalls",
                     "public_net",
-                    "placement_group"),
+                    "placement_group",
+                    "start_after_create"),
             "firewalls",
             Set.of("name", "labels", "rules"),
             "networks",
@@ -44,23 +47,16 @@ public final class FakeHetzner implements MockCloud {
             Set.of("name", "labels", "public_key"),
             "placement_groups",
             Set.of("name", "labels", "type"));
-    private static final JsonNode CATALOG = JSON.readTree("""
+    private static final String CATALOG = """
             {
               "locations": [
                 {"name": "fsn1", "network_zone": "eu-central"},
                 {"name": "nbg1", "network_zone": "eu-central"},
                 {"name": "ash", "network_zone": "us-east"}
               ],
-              "images": [{"name": "debian-13", "architecture": "x86"}, {"name": "ubuntu-24.04", "architecture": "arm"}],
-              "server_types": [
-                {"name": "cx23", "architecture": "x86", "locations": [{"name": "fsn1"}, {"name": "nbg1"}]},
-                {"name": "cax11", "architecture": "arm", "locations": [
-                  {"name": "fsn1", "available": false},
-                  {"name": "nbg1", "deprecation": {"unavailable_after": "2030-01-01T00:00:00Z"}}
-                ]}
-              ]
+              "images": [{"name": "debian-13", "architecture": "x86"}, {"name": "ubuntu-24.04", "architecture": "arm"}]
             }
-            """);
+            """;
 
     private static final class Rejection extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -76,14 +72,72 @@ public final class FakeHetzner implements MockCloud {
     final InjectedFaults faults = new InjectedFaults(Duration.ZERO, InjectedFaults.Token.FIXED);
 
     final Map<String, ObjectNode> stored = new TreeMap<>();
+    private final ObjectNode catalog = (ObjectNode) JSON.readTree(CATALOG);
     private final Map<String, Runnable> actions = new TreeMap<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private volatile Optional<Guests> guests = Optional.empty();
     private int lastId;
 
     public FakeHetzner() throws IOException {
+        addType("cpx22", "x86", 2, 4, "7.99", "fsn1", "nbg1");
+        addType("cpx21", "x86", 3, 4, "9.99", "ash");
+        addType("cpx12", "x86", 1, 2, "2.99", "fsn1");
+        addType("cx23", "x86", 2, 4, "3.99", "fsn1", "nbg1");
+        addType("cx33", "x86", 4, 8, "8.49", "fsn1", "nbg1");
+        addType("cax11", "arm", 2, 4, "3.49", "fsn1", "nbg1");
+        addType("cax21", "arm", 4, 8, "8.99", "fsn1", "nbg1");
         server.createContext("/v1/", this::serve);
         server.start();
+    }
+
+    private void addType(String name, String architecture, int cores, int memory, String price, String... locations) {
+        ObjectNode type = catalog.withArrayProperty("server_types")
+                .addObject()
+                .put("name", name)
+                .put("architecture", architecture)
+                .put("cores", cores)
+                .put("memory", memory)
+                .put("disk", memory * 10);
+        for (String location : locations) {
+            type.withArrayProperty("locations")
+                    .addObject()
+                    .put("name", location)
+                    .put("available", true);
+            type.withArrayProperty("prices")
+                    .addObject()
+                    .put("location", location)
+                    .putObject("price_monthly")
+                    .put("net", price);
+        }
+    }
+
+    /** Makes a server type unavailable in every location. Its servers keep running. */
+    public synchronized void sellOut(String serverType) {
+        offers(serverType).forEach(offer -> ((ObjectNode) offer).put("available", false));
+    }
+
+    /** Returns the entries of a server type's {@code locations}. */
+    private Stream<JsonNode> offers(String serverType) {
+        return catalog.path("server_types")
+                .valueStream()
+                .filter(type -> type.path("name").asString().equals(serverType))
+                .flatMap(type -> type.path("locations").valueStream());
+    }
+
+    /** Returns what the catalog says about a server type in a location, for a test to change. */
+    ObjectNode offer(String serverType, String location) {
+        return (ObjectNode) offers(serverType)
+                .filter(offer -> offer.path("name").asString().equals(location))
+                .findFirst()
+                .orElseThrow(() -> new Rejection(422, "invalid_input"));
+    }
+
+    private void requireOnSale(JsonNode request) {
+        JsonNode offer = offer(
+                request.path("server_type").asString(), request.path("location").asString());
+        JsonNode end = offer.at("/deprecation/unavailable_after");
+        require(!end.isString() || Instant.parse(end.asString()).isAfter(faults.time.instant()), 422, "invalid_input");
+        require(offer.path("available").asBoolean() && !faults.isOutOfCapacity(), 412, "resource_unavailable");
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -155,8 +209,8 @@ public final class FakeHetzner implements MockCloud {
             parameters.put(parts[0], parts[1]);
         }
         String[] selector = parameters.getOrDefault("label_selector", "").split("=", 2);
-        List<JsonNode> items = (CATALOG.has(path)
-                        ? CATALOG.path(path).valueStream().toList()
+        List<JsonNode> items = (catalog.has(path)
+                        ? catalog.path(path).valueStream().toList()
                         : all(path))
                 .stream()
                         .filter(item -> Set.of("name", "architecture").stream()
@@ -239,7 +293,7 @@ public final class FakeHetzner implements MockCloud {
         ObjectNode object = ((ObjectNode) body.deepCopy()).put("id", id);
         Map<String, Object> reply = new TreeMap<>(Map.of(path.substring(0, path.length() - 1), object));
         if (path.equals("servers")) {
-            require(!faults.isOutOfCapacity(), 412, "resource_unavailable");
+            requireOnSale(body);
             require(!faults.isOverQuota(), 403, "resource_limit_exceeded");
             require(body.path("name").asString().matches("[A-Za-z0-9.-]{1,63}"), 400, "invalid_input");
             get("ssh_keys/" + body.at("/ssh_keys/0"));
@@ -257,7 +311,7 @@ public final class FakeHetzner implements MockCloud {
             }
             List.of("location", "server_type", "image")
                     .forEach(name -> object.putObject(name).set("name", body.path(name)));
-            object.put("status", "running");
+            object.put("status", body.path("start_after_create").asBoolean(true) ? "running" : "off");
             stored.put(path + "/" + id, object);
             firewall.ifPresent(rules -> applyFirewall(rules, id));
             guestCalls.add(() -> {

@@ -3,6 +3,7 @@ package io.skep.drivers.hetzner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.DefaultSize;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
@@ -17,6 +18,7 @@ import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -132,13 +134,10 @@ class HetznerDriverTest extends PoweredContract {
     void checks_that_the_settings_fit_together() throws Exception {
         assertThatThrownBy(() -> check("location", "fsn2")).hasMessageContaining("Did you mean \"fsn1\"?");
         assertThatThrownBy(() -> check("location", "ash", "server_type", "cx23"))
-                .hasMessageContaining("location for server_type cx23");
+                .hasMessageContaining("does not offer the server_type cx23 in ash");
         assertThatThrownBy(() -> check("server_type", "cax11", "image", "debian-13"))
                 .hasMessageContaining("image for arm servers");
-        assertThat(check("server_type", "cax11", "location", "fsn1"))
-                .singleElement()
-                .asString()
-                .contains("no cax11 available");
+        deprecate("cax11", "nbg1", "2030-01-01T00:00:00Z");
         assertThat(check("server_type", "cax11", "location", "nbg1"))
                 .singleElement()
                 .asString()
@@ -149,6 +148,60 @@ class HetznerDriverTest extends PoweredContract {
         assertThat(check("network", network, "location", "nbg1")).isEmpty();
         assertThatThrownBy(() -> check("network", network, "location", "ash"))
                 .hasMessageContaining("no subnet in us-east");
+    }
+
+    private void deprecate(String type, String location, String end) {
+        cloud.offer(type, location).putObject("deprecation").put("unavailable_after", end);
+    }
+
+    @Test
+    void refuses_a_type_that_is_sold_out_or_retired_and_names_others() {
+        cloud.offer("cx23", "fsn1").put("available", false);
+        assertThatThrownBy(() -> check("server_type", "cx23", "location", "fsn1"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll("out of", "as large: cpx22, cx33.", "cx23 is available in nbg1.");
+        assertThatThrownBy(() -> driver().create(sites().site(settings()), sites().tag("alpha")))
+                .isInstanceOf(CapacityException.class);
+
+        deprecate("cx33", "fsn1", "2025-12-31T00:00:00+00:00");
+        assertThatThrownBy(() -> check("server_type", "cx33", "location", "fsn1"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll("retired", "Nothing as large");
+    }
+
+    @Test
+    void the_default_is_the_cheapest_suitable_type_on_offer() throws Exception {
+        DefaultSize sizes = (DefaultSize) driver();
+        Site site = sites().site(settings());
+        assertThat(sizes.chooseSize(site, Optional.empty())).isEqualTo("cx23");
+        assertThat(sizes.chooseSize(sites().site(Map.of("location", Values.text("ash"))), Optional.empty()))
+                .isEqualTo("cpx21");
+
+        cloud.sellOut("cx23");
+        assertThat(sizes.chooseSize(site, Optional.empty())).isEqualTo("cpx22");
+        deprecate("cpx22", "fsn1", "2030-01-01T00:00:00Z");
+        assertThat(sizes.chooseSize(site, Optional.empty())).isEqualTo("cx33");
+    }
+
+    @Test
+    void a_successor_keeps_the_type_or_at_least_the_architecture() throws Exception {
+        DefaultSize sizes = (DefaultSize) driver();
+        Site site = sites().site(settings());
+        assertThat(sizes.chooseSize(site, Optional.of("cpx22"))).isEqualTo("cpx22");
+
+        cloud.sellOut("cax11");
+        assertThat(sizes.chooseSize(site, Optional.of("cax11"))).isEqualTo("cax21");
+        cloud.sellOut("cax21");
+        assertThat(sizes.chooseSize(site, Optional.of("cax11"))).isEqualTo("cax11");
+    }
+
+    @Test
+    void boots_a_server_only_after_its_network_is_attached() throws Exception {
+        assertThat(driver().create(sites().site(settings()), sites().tag("alpha"))
+                        .ready())
+                .isTrue();
+        assertThat(cloud.all("servers").getFirst().path("start_after_create").asBoolean(true))
+                .isFalse();
     }
 
     private List<String> check(String... namesAndValues) throws Exception {

@@ -1,12 +1,17 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,6 +22,8 @@ import java.util.Optional;
  * addresses, and reports no change if the host cannot list them.
  */
 public final class AdvertiseAddress {
+
+    private static final Duration INTERFACE_TIMEOUT = Duration.ofMinutes(2);
 
     private AdvertiseAddress() {}
 
@@ -38,6 +45,35 @@ public final class AdvertiseAddress {
                 .orElseThrow(() -> new RemoteException(
                         host.label() + ": the host's address is unknown. Set advertise_addr", false));
         return isIpAddress(address) ? address : resolveOnHost(context, host, address);
+    }
+
+    /**
+     * Waits until a host has the private address that its driver reports. A cloud may attach that interface after the
+     * host has booted, and a node that advertises an address which it lacks is unreachable.
+     */
+    static void awaitPrivateAddress(ApplyContext context, Address host) throws RemoteException, InterruptedException {
+        HostOutputs outputs = HostOutputs.of(context.outputs(host));
+        // The address that skep connects to answers, even if it is translated on the way.
+        Optional<String> awaited = outputs.internalAddress()
+                .filter(address -> isIpAddress(address) && !outputs.address().equals(Optional.of(address)));
+        if (awaited.isEmpty()) {
+            return;
+        }
+        Backoff backoff = context.backoff(INTERFACE_TIMEOUT, Duration.ofSeconds(2));
+        while (HostAddresses.read(context, host).lacks(awaited.get())) {
+            if (backoff.attempt() == 1) {
+                context.progress("Waiting for the private address " + awaited.get());
+            }
+            if (!backoff.awaitNext()) {
+                throw new RemoteException(
+                                host.label() + ": no interface has got the private address " + awaited.get() + " "
+                                        + TimeLimits.within(INTERFACE_TIMEOUT) + ", so other nodes could not reach it",
+                                false)
+                        .advising(NextStep.manual("Reboot the host, or configure its private interface, and apply"
+                                + " again. To use another address, or a translated one, set advertise_addr in its"
+                                + " swarm block."));
+            }
+        }
     }
 
     /** Returns the host's private address if it has one, otherwise the address that skep connects to. */
@@ -103,7 +139,6 @@ public final class AdvertiseAddress {
         if (advertised.isEmpty() || expected.equals(Optional.of(advertised))) {
             return false;
         }
-        HostAddresses current = HostAddresses.read(context, host);
-        return !current.addresses().isEmpty() && !current.contains(advertised);
+        return HostAddresses.read(context, host).lacks(advertised);
     }
 }

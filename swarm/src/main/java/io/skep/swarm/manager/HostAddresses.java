@@ -63,6 +63,11 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
         return addresses.stream().anyMatch(candidate -> candidate.address().equals(address));
     }
 
+    /** Returns whether the host can list its addresses, and this is not among them. */
+    boolean lacks(String address) {
+        return !addresses.isEmpty() && !contains(address);
+    }
+
     /** Returns whether the text is an IP address rather than an interface name or a subnet. */
     static boolean isIpLiteral(String text) {
         return !text.contains("/") && (text.matches("[0-9.]+") || text.indexOf(':') != text.lastIndexOf(':'));

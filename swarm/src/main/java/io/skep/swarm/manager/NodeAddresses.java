@@ -25,10 +25,14 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
 
     private static final String DEFAULT_LISTEN_ADDRESS = "0.0.0.0:2377";
 
-    /** Resolves the addresses in a node's spec against the host's interfaces. */
+    /** Resolves the addresses in a node's spec against the host's interfaces, once its private one is up. */
     public static NodeAddresses of(ApplyContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        return resolve(context, host, context.resolve(nodeSpec));
+        Entries spec = context.resolve(nodeSpec);
+        if (NodeSpec.of(spec).advertiseAddr().known().isEmpty()) {
+            AdvertiseAddress.awaitPrivateAddress(context, host);
+        }
+        return resolve(context, host, spec);
     }
 
     /**

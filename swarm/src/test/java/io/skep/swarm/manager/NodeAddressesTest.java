@@ -14,6 +14,9 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeEngine;
+import io.skep.swarm.fake.FakeSwarmContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +103,53 @@ class NodeAddressesTest {
                 .isInstanceOfSatisfying(
                         Observed.Present.class,
                         observed -> assertThat(observed.values()).isEqualTo(spec));
+    }
+
+    @Test
+    void waits_for_a_private_interface_that_comes_late() throws Exception {
+        FakeSwarmContext context = withPrivateInterfaceAfter(3);
+
+        String advertised = NodeAddresses.of(context, A, Entries.NONE).advertise();
+
+        assertThat(advertised).isEqualTo("10.9.0.4");
+        assertThat(HostAddresses.read(context, A).contains(advertised)).isTrue();
+    }
+
+    @Test
+    void does_not_advertise_a_private_address_that_the_host_never_gets() throws Exception {
+        FakeSwarmContext context = withPrivateInterfaceAfter(Integer.MAX_VALUE);
+
+        assertThatThrownBy(() -> NodeAddresses.of(context, A, Entries.NONE))
+                .isInstanceOf(RemoteException.class)
+                .hasMessageContaining("a: no interface has got the private address 10.9.0.4");
+        assertThat(NodeAddresses.of(context, A, Entries.NONE.with("advertise_addr", Values.text("10.9.0.4")))
+                        .advertise())
+                .isEqualTo("10.9.0.4");
+    }
+
+    private static FakeSwarmContext withPrivateInterfaceAfter(int pauses) {
+        FakeEngine engine = new FakeEngine("a", "198.51.100.7");
+        engine.answers(
+                Command.readOnly("ip", "-o", "addr", "show"),
+                new CommandResult(0, "2: eth0    inet 198.51.100.7/32 scope global eth0\n", ""));
+        FakeSwarmContext context = new FakeSwarmContext(Fleet.OWNERSHIP) {
+            private int paused;
+
+            @Override
+            public Entries outputs(Address address) {
+                return super.outputs(address).with("private_address", Values.text("10.9.0.4"));
+            }
+
+            @Override
+            public void sleep(Duration duration) throws InterruptedException {
+                super.sleep(duration);
+                if (++paused == pauses) {
+                    engine.answers(
+                            Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
+                }
+            }
+        };
+        return context.withHost("a", "198.51.100.7", engine);
     }
 
     private static tools.jackson.databind.JsonNode document(Entries nodeSpec) throws Exception {

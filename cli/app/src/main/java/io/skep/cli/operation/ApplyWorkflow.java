@@ -94,7 +94,7 @@ public final class ApplyWorkflow {
         Plan plan = planned.get();
         SortedMap<String, Value> priorOutputs = session.planner().priorOutputs();
         if (runPreflight && !session.options().expectsNoChanges()) {
-            plan = session.planner().checkAndShow(plan, loaded.resolver());
+            plan = session.planner().checkAndShowForApply(plan, loaded.resolver());
         } else {
             session.planner().show(plan, priorOutputs);
         }

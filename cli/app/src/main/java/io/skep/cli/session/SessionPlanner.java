@@ -11,6 +11,7 @@ import io.skep.drivers.host.EmptyStateGuard;
 import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
 import io.skep.drivers.price.PriceList;
+import io.skep.drivers.warning.HostWarnings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
@@ -179,7 +180,15 @@ public final class SessionPlanner {
      * @throws PreflightFailure if a host certainly cannot be created, or {@code -strict} rejects the plan
      */
     public Plan checkAndShow(Plan planned, ValueResolver resolver) throws InterruptedException {
-        AccountCheck check = AccountCheck.of(planned, context(resolver));
+        return showChecked(planned, AccountCheck.of(planned, context(resolver)));
+    }
+
+    /** Does what {@link #checkAndShow} does for a plan that this run will apply, with {@link AccountCheck#beforeApply}. */
+    public Plan checkAndShowForApply(Plan planned, ValueResolver resolver) throws InterruptedException {
+        return showChecked(planned, AccountCheck.beforeApply(planned, context(resolver)));
+    }
+
+    private Plan showChecked(Plan planned, AccountCheck check) {
         List<Diagnostic> warnings = new ArrayList<>(planned.warnings());
         check.diagnostics().stream().filter(diagnostic -> !diagnostic.isError()).forEach(warnings::add);
         Plan plan = redacted(planned.withWarnings(
@@ -199,9 +208,12 @@ public final class SessionPlanner {
      * @throws PreflightFailure if a host certainly cannot be created
      */
     public void checkAccounts(Plan plan, ValueResolver resolver) throws InterruptedException {
-        AccountCheck check = AccountCheck.of(plan, context(resolver));
+        AccountCheck check = AccountCheck.beforeApply(plan, context(resolver));
         check.hostsByAccount().forEach(session.reporter()::account);
-        reportAccountProblems(check.diagnostics());
+        // The order of a replacement is the plan's to tell, and has been approved with it.
+        reportAccountProblems(check.diagnostics().stream()
+                .filter(diagnostic -> !HostWarnings.MACHINE_DELETED_FIRST.matches(diagnostic))
+                .toList());
     }
 
     /** Throws {@link PreflightFailure} if {@code -strict} is set and the plan has a hazard that is not accepted. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,17 +79,71 @@ class AccountCheckTest {
                 HostWarnings.ACCOUNT_NOT_CHECKED, run("fra1", "plan").output());
     }
 
-    private Result run(String region, String... args) throws IOException, InterruptedException {
+    @Test
+    void a_replacement_says_once_that_the_machine_goes_first_and_does_not_start_unchecked() throws Exception {
+        write(2, "driver \"simulated\" {}");
+        assertThat(skep("apply", "-auto-approve").exit()).isZero();
+        write(2, droplet("fra1"));
+        environment.put("DIGITALOCEAN_TOKEN", "");
+
+        Result plan = skep("plan", "-out=saved");
+        ExpectedWarnings.assertRaised(HostWarnings.MACHINE_DELETED_FIRST, plan.output());
+        assertThat(plan.output()).containsOnlyOnce(HostWarnings.MACHINE_DELETED_FIRST.title());
+
+        for (String argument : List.of("saved", "-auto-approve")) {
+            Result apply = skep("apply", argument);
+            assertThat(apply.exit()).as(apply.output()).isEqualTo(8);
+            assertThat(apply.output()).contains("Error: Cannot check the account", "Nothing was changed");
+        }
+    }
+
+    @Tag("slow")
+    @Tag("clouds")
+    @Test
+    void the_default_size_follows_the_offer_and_never_replaces_a_host() throws Exception {
+        write(1, droplet("fra1"));
+        assertThat(skep("apply", "-auto-approve").output()).contains("\"s-1vcpu-2gb\"", "Apply complete");
+        cloud.sellOut("s-1vcpu-2gb");
+
+        Result refused = skep("apply", "-auto-approve", "-replace=host.node[0]");
+        assertThat(refused.exit()).as(refused.output()).isEqualTo(8);
+        assertThat(refused.output()).contains("s-2vcpu-4gb");
+
+        write(2, droplet("fra1"));
+        assertThat(skep("apply", "-auto-approve").output())
+                .contains("\"s-2vcpu-4gb\"", "1 to add, 0 to change, 0 to destroy", "Apply complete");
+        assertThat(skep("plan").output()).contains("No changes.");
+
+        write(3, droplet("fra1"));
+        cloud.limitDroplets(2);
+        assertThat(skep("plan").output()).contains("Error: Cannot create host node-2", "may have 2 Droplets");
+    }
+
+    private static String droplet(String region) {
+        return """
+                driver "digitalocean" {
+                  region   = "%s"
+                  ssh_from = ["198.51.100.7/32"]
+                }
+                """.formatted(region);
+    }
+
+    private void write(int count, String driver) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), """
                 host "node" {
-                  count = 5
+                  count = %d
                   name  = "node-${count.index}"
-                  driver "digitalocean" {
-                    region   = "%s"
-                    ssh_from = ["198.51.100.7/32"]
-                  }
+                  %s
                 }
-                """.formatted(region));
+                """.formatted(count, driver));
+    }
+
+    private Result run(String region, String... args) throws IOException, InterruptedException {
+        write(5, droplet(region));
+        return skep(args);
+    }
+
+    private Result skep(String... args) throws IOException, InterruptedException {
         ProcessBuilder skep = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -2,10 +2,12 @@ package io.skep.cli.live;
 
 import io.skep.cli.components.Components;
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.DefaultSize;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Site;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.DriverSchemas;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
@@ -105,7 +107,7 @@ record LiveRun(
             throws IOException, RemoteException, InterruptedException {
         String lineage = UUID.randomUUID().toString();
         Ownership owner = new Ownership("skep-live-" + lineage.substring(0, 6), lineage);
-        Site site = new Site(owner, topologyDirectory, workDirectory, readSettings(), out::println);
+        Site site = withSize(new Site(owner, topologyDirectory, workDirectory, readSettings(), out::println));
         Optional<CloudAccount> account = driver.checkAccount(site);
         account.ifPresent(checked -> checked.warnings().forEach(warning -> out.println("Warning: " + warning)));
         out.println("This creates " + LiveContract.HOSTS.size() + " hosts, named " + owner.topology()
@@ -155,6 +157,16 @@ record LiveRun(
                         : "Remove everything named " + owner.topology()
                                 + "* in the cloud's console: it may still be billed.");
         return leftovers.isEmpty();
+    }
+
+    /** Chooses the size as a plan would, if the topology leaves it to the driver. */
+    private Site withSize(Site site) throws RemoteException, InterruptedException {
+        if (!(driver instanceof DefaultSize sizes) || DriverSchemas.isSet(site.settings(), sizes.sizeSetting())) {
+            return site;
+        }
+        Entries settings =
+                site.settings().with(sizes.sizeSetting(), Values.text(sizes.chooseSize(site, Optional.empty())));
+        return new Site(site.owner(), site.directory(), site.dataDirectory(), settings, site.progressListener());
     }
 
     private Entries readSettings() {

@@ -47,8 +47,7 @@ final class PlanRounds {
             TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
             refresh.pinned()
                     .forEach((address, pinned) -> desired.computeIfPresent(
-                            address,
-                            (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides()))));
+                            address, (_, resource) -> resource.withSpec(pinned.applyTo(resource.spec()))));
             return topology.with(desired);
         }
     }

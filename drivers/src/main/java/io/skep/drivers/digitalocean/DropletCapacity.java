@@ -1,0 +1,84 @@
+package io.skep.drivers.digitalocean;
+
+import io.skep.drivers.CapacityReport;
+import io.skep.drivers.NewMachine;
+import io.skep.drivers.support.ApiException;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Checks that an account can take a plan's new Droplets, with reads only. */
+record DropletCapacity(DigitalOceanClient client) {
+    private static final String STOCK = "DigitalOcean still has the size in stock";
+
+    CapacityReport check(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        requireScopesOfSuccessors(machines);
+        // The account check has already warned if the token may not read the account.
+        Optional<JsonNode> limit = readIfAllowed("/account")
+                .map(reply -> reply.at("/account/droplet_limit"))
+                .filter(JsonNode::isNumber);
+        if (limit.isEmpty()) {
+            return new CapacityReport(List.of(), List.of(STOCK, "the Droplet limit allows it"));
+        }
+        requireRoom(machines, limit.get().asInt());
+        return new CapacityReport(List.of(), List.of(STOCK));
+    }
+
+    /** A missing scope is only a warning for a new host, but a Droplet must not be deleted on the chance that it works. */
+    private void requireScopesOfSuccessors(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        List<DropletSettings> successors = machines.stream()
+                .filter(machine -> machine.predecessor().isPresent())
+                .map(machine -> DropletSettings.known(machine.site().settings()))
+                .toList();
+        if (!successors.isEmpty()) {
+            requireScope("image");
+        }
+        if (successors.stream().anyMatch(settings -> settings.vpc().isPresent())) {
+            requireScope("vpc");
+        }
+    }
+
+    private void requireScope(String scope) throws RemoteException, InterruptedException {
+        if (readIfAllowed("/" + scope + "s?per_page=1").isEmpty()) {
+            throw new UserError("The DigitalOcean token lacks the scope " + scope + ":read, which creating the Droplet"
+                    + " needs. Create a token with that scope under API in the control panel.");
+        }
+    }
+
+    private void requireRoom(List<NewMachine> machines, int limit) throws RemoteException, InterruptedException {
+        long created = machines.stream()
+                .filter(machine -> counts(machine.site().settings()))
+                .count();
+        long deleted = machines.stream()
+                .flatMap(machine -> machine.predecessor().stream())
+                .filter(DropletCapacity::counts)
+                .count();
+        int existing = client.get("/droplets?per_page=1").at("/meta/total").asInt(0);
+        long needed = existing + created - deleted;
+        if (created > 0 && needed > limit) {
+            throw new UserError("The DigitalOcean account may have " + Wording.count(limit, "Droplet") + ". It has "
+                    + existing + ", and this plan needs " + needed + ". Request a higher limit under Settings in the"
+                    + " control panel, or destroy Droplets that you no longer need.");
+        }
+    }
+
+    /** GPU Droplets are listed apart, and may have a limit of their own, which the API does not report. */
+    private static boolean counts(Entries settings) {
+        return !DropletSizes.hasGpu(DropletSettings.known(settings).size());
+    }
+
+    private Optional<JsonNode> readIfAllowed(String path) throws RemoteException, InterruptedException {
+        try {
+            return Optional.of(client.get(path));
+        } catch (ApiException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.skep.drivers.digitalocean;
+
+import io.skep.drivers.support.SizeCatalog;
+import io.skep.drivers.support.SizeCatalog.Hardware;
+import io.skep.drivers.support.SizeCatalog.Size;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/** Reads DigitalOcean's list of sizes. */
+final class DropletSizes {
+    /** That of the usual size. */
+    static final Hardware MINIMUM = new Hardware("x86", 1, 2, 50);
+
+    private DropletSizes() {}
+
+    static SizeCatalog catalog(List<JsonNode> sizes) {
+        return new SizeCatalog(sizes.stream().map(DropletSizes::toSize).toList());
+    }
+
+    static boolean hasGpu(String slug) {
+        return slug.startsWith("gpu-");
+    }
+
+    private static Size toSize(JsonNode size) {
+        String slug = size.path("slug").asString("");
+        Map<String, Double> prices = new TreeMap<>();
+        if (size.path("available").asBoolean(true)) {
+            for (JsonNode region : size.path("regions")) {
+                prices.put(region.asString(""), size.path("price_monthly").asDouble(Double.MAX_VALUE));
+            }
+        }
+        // A size with a GPU neither stands in for one without, nor the other way round.
+        Hardware hardware = new Hardware(
+                hasGpu(slug) ? "x86 with a GPU" : "x86",
+                size.path("vcpus").asInt(0),
+                size.path("memory").asInt(0) / 1024.0,
+                size.path("disk").asInt(0));
+        return new Size(slug, hardware, prices);
+    }
+}

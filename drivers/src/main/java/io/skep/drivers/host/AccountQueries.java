@@ -1,0 +1,191 @@
+package io.skep.drivers.host;
+
+import io.skep.drivers.CapacityReport;
+import io.skep.drivers.CloudAccount;
+import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.NewMachine;
+import io.skep.drivers.Site;
+import io.skep.drivers.warning.HostWarnings;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.retry.RetryPolicy.Probe;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.WarningType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Asks drivers about new hosts, and collects their answers for an {@link AccountCheck}. Used once. */
+final class AccountQueries {
+    private static final int MAX_NAMED = 3;
+    private static final String ANY_CLOUD = "the cloud has the capacity, and the account the quota";
+
+    /** Equal findings about different hosts are reported once. Without a kind of warning, it is an error. */
+    private record Report(Optional<WarningType> warning, String summary, String text) {}
+
+    private final Function<Entries, Site> sites;
+    private final boolean answerRequired;
+    private final SortedMap<String, SortedSet<String>> hostsByAccount = new TreeMap<>();
+    private final Map<Report, Set<NewHost>> hostsByReport = new LinkedHashMap<>();
+
+    /** The hosts whose predecessors are deleted before anything can show that they can be created. */
+    private final Set<NewHost> unassured = new LinkedHashSet<>();
+
+    private final Set<String> doubts = new LinkedHashSet<>();
+
+    /** Creates the queries. If an answer is required, a cloud that cannot be asked is an error. */
+    AccountQueries(Function<Entries, Site> sites, boolean answerRequired) {
+        this.sites = sites;
+        this.answerRequired = answerRequired;
+    }
+
+    /** Checks all new hosts of one driver. Hosts with equal settings share a query. */
+    void check(Driver driver, List<NewHost> hosts) throws InterruptedException {
+        Map<Entries, List<NewHost>> bySettings = hosts.stream()
+                .collect(Collectors.groupingBy(
+                        host -> host.spec().knownSettings(), LinkedHashMap::new, Collectors.toList()));
+        List<NewHost> passed = new ArrayList<>();
+        boolean billed = false;
+        for (Map.Entry<Entries, List<NewHost>> group : bySettings.entrySet()) {
+            Optional<Optional<CloudAccount>> answer =
+                    ask(group.getValue(), () -> driver.checkAccount(sites.apply(group.getKey())));
+            if (answer.isPresent()) {
+                passed.addAll(group.getValue());
+                answer.get().ifPresent(account -> addAccount(account, group.getValue()));
+                billed |= answer.get().isPresent();
+            }
+        }
+        if (!passed.isEmpty()) {
+            checkCapacity(driver, passed, billed ? List.of(ANY_CLOUD) : List.of());
+        }
+    }
+
+    private void addAccount(CloudAccount account, List<NewHost> hosts) {
+        hostsByAccount
+                .computeIfAbsent(account.description(), _ -> new TreeSet<>())
+                .addAll(names(hosts));
+        addWarnings(account.warnings(), hosts);
+    }
+
+    private void checkCapacity(Driver driver, List<NewHost> hosts, List<String> usualDoubts)
+            throws InterruptedException {
+        List<NewMachine> machines = hosts.stream().map(this::toMachine).toList();
+        Optional<CapacityReport> answer = ask(hosts, () -> driver.checkCapacity(machines));
+        answer.ifPresent(report -> {
+            addWarnings(report.warnings(), hosts);
+            addDoubts(report.untestable().isEmpty() ? usualDoubts : report.untestable(), hosts);
+        });
+    }
+
+    private NewMachine toMachine(NewHost host) {
+        Site site = sites.apply(host.spec().knownSettings());
+        return new NewMachine(
+                site,
+                new HostTag(site.owner(), host.address(), host.spec().name()),
+                host.predecessor()
+                        .filter(old -> old.driver().equals(host.spec().driver()))
+                        .map(HostSpec::knownSettings));
+    }
+
+    /** Returns a driver's answer, or reports why there is none. */
+    private <T> Optional<T> ask(List<NewHost> hosts, Probe<T, RemoteException> query) throws InterruptedException {
+        try {
+            return Optional.of(query.run());
+        } catch (UserError e) {
+            add(new Report(Optional.empty(), "Cannot create", String.valueOf(e.getMessage())), hosts);
+        } catch (RemoteException e) {
+            if (e instanceof DriverUnavailableException || e.retryable()) {
+                addUnchecked(String.valueOf(e.getMessage()), hosts);
+            } else {
+                add(new Report(Optional.empty(), "Cannot create", String.valueOf(e.getMessage())), hosts);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void addUnchecked(String reason, List<NewHost> hosts) {
+        String summary = "Cannot check the account of";
+        if (answerRequired) {
+            String text = Wording.sentence(reason)
+                    + " The plan also destroys a host, which skep does not begin without that check.";
+            add(new Report(Optional.empty(), summary, text), hosts);
+        } else {
+            // A plan needs no credentials, and a cloud that does not respond now may respond during the apply.
+            add(new Report(Optional.of(HostWarnings.ACCOUNT_NOT_CHECKED), summary, reason), hosts);
+            addDoubts(List.of(ANY_CLOUD), hosts);
+        }
+    }
+
+    private void addWarnings(List<String> warnings, List<NewHost> hosts) {
+        for (String warning : warnings) {
+            add(new Report(Optional.of(HostWarnings.CHECK_HOST_SETTINGS), "Check the settings of", warning), hosts);
+        }
+    }
+
+    private void addDoubts(List<String> phrases, List<NewHost> hosts) {
+        List<NewHost> successors =
+                hosts.stream().filter(host -> host.predecessor().isPresent()).toList();
+        if (!successors.isEmpty() && !phrases.isEmpty()) {
+            unassured.addAll(successors);
+            doubts.addAll(phrases);
+        }
+    }
+
+    private void add(Report report, List<NewHost> hosts) {
+        hostsByReport.computeIfAbsent(report, _ -> new LinkedHashSet<>()).addAll(hosts);
+    }
+
+    AccountCheck result() {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        hostsByReport.forEach((report, hosts) -> diagnostics.add(toDiagnostic(report, hosts)));
+        if (!unassured.isEmpty() && diagnostics.stream().noneMatch(Diagnostic::isError)) {
+            diagnostics.add(deletedFirst());
+        }
+        return new AccountCheck(hostsByAccount, diagnostics);
+    }
+
+    private Diagnostic deletedFirst() {
+        return HostWarnings.MACHINE_DELETED_FIRST
+                .about(
+                        addresses(unassured),
+                        "For " + describe(unassured) + ", skep deletes the old machine before it creates the new one."
+                                + " Only creating it can tell whether " + String.join(", and whether ", doubts) + ".")
+                .withHint("To keep the old machine until the new one runs, add a host with another name, apply,"
+                        + " and then remove the old host.");
+    }
+
+    private static Diagnostic toDiagnostic(Report report, Set<NewHost> hosts) {
+        Diagnostic error = Diagnostic.error(report.summary() + " " + describe(hosts), report.text());
+        return report.warning()
+                .map(type -> type.insteadOf(error, addresses(hosts)))
+                .orElse(error);
+    }
+
+    private static String describe(Set<NewHost> hosts) {
+        return Wording.plural(hosts.size(), "host") + " " + Wording.list(names(hosts), MAX_NAMED);
+    }
+
+    private static SortedSet<String> names(Collection<NewHost> hosts) {
+        return hosts.stream().map(host -> host.spec().name()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<Address> addresses(Set<NewHost> hosts) {
+        return hosts.stream().map(NewHost::address).sorted().toList();
+    }
+}
