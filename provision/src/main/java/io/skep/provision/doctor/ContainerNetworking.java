@@ -1,5 +1,7 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.remote.Scripts;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
@@ -22,13 +24,14 @@ public final class ContainerNetworking {
      * backends and nftables.
      */
     public static final Command COMMAND =
-            Command.readOnly("sh", "-c", TimeLimits.scaleScript("""
+            Command.readOnly("sh", "-c", Forwarding.FUNCTIONS + TimeLimits.scaleScript("""
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
         bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
           --format '{{index .Options "com.docker.network.bridge.name"}}' 2> /dev/null | grep .) || exit 0
         for bridge in $bridges; do [ -d "/sys/class/net/$bridge" ] || echo "the bridge $bridge is missing"; done
         [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 1 ] || echo "IP forwarding is off (net.ipv4.ip_forward)"
+        say_forwarding_threats
         flags=$(tr '\\0' ' ' 2> /dev/null < "/proc/$(cat /var/run/docker.pid 2> /dev/null)/cmdline")
         file=$(echo "$flags" | sed -n 's/.*--config-file[= ]\\([^ ]*\\).*/\\1/p')
         settings="$flags $(tr -d ' \\t\\r\\n' 2> /dev/null < "${file:-/etc/docker/daemon.json}")"
@@ -46,7 +49,10 @@ public final class ContainerNetworking {
 
     private ContainerNetworking() {}
 
-    /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
+    /**
+     * Returns an error if container networking is broken on the host, or a warning if a reload of the system's settings
+     * would break it. Returns empty if no engine is running.
+     */
     @WithoutEffect("only advises the command")
     public static Optional<Problem> check(String name, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
@@ -57,14 +63,16 @@ public final class ContainerNetworking {
                             + result.stderr().strip(),
                     false);
         }
-        return result.stdout().isBlank()
-                ? Optional.empty()
+        List<String> faults = result.stdout().lines().filter(line -> !line.isBlank() && !Scripts.isAnswer(line)).toList();
+        Problem.Subject subject = Problem.Subject.of(Problem.SubjectKind.HOST, name);
+        return faults.isEmpty()
+                ? Forwarding.threat(result.stdout())
+                        .map(threat -> Problem.warning("networking", subject, threat, "", Problem.manual(Forwarding.REMEDY)))
                 : Optional.of(Problem.error(
                         "networking",
-                        Problem.Subject.of(Problem.SubjectKind.HOST, name),
+                        subject,
                         "container networking is broken: "
-                                + String.join(
-                                        "; ", result.stdout().strip().lines().toList()),
+                                + String.join("; ", faults),
                         "",
                         List.of(
                                 new NextStep.Manual("Keep firewall reloads from flushing Docker's rules."),

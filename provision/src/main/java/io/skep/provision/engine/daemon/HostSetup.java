@@ -125,11 +125,12 @@ public record HostSetup(Map<String, List<String>> lines) {
                 .toList();
     }
 
-    /** Returns the files under {@code /etc} that add to the engine's unit. */
+    /** Returns the files under {@code /etc} that add to the engine's unit, except the one that only keeps forwarding on. */
     public List<String> customFiles() {
         return Stream.concat(logicalLines("unit").stream(), logicalLines("variable").stream())
                 .filter(line -> !line.text().isEmpty() && line.file().startsWith("/etc/"))
                 .map(ConfigLine::file)
+                .filter(file -> !file.equals(Forwarding.DROP_IN))
                 .distinct()
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.simulated;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.daemon.ContainerCheck;
@@ -131,7 +132,7 @@ public final class SimulatedEngine {
         } else if (line.equals(EngineFiles.RESTORE.line())) {
             backup.ifPresent(saved -> EngineFiles.PATHS.forEach(path -> putOrRemove(path, saved.get(path))));
             backup = Optional.empty();
-        } else if (line.equals(EngineFiles.DELETE_BACKUP.line())) {
+        } else if (line.endsWith(EngineFiles.DELETE_BACKUP.line())) {
             backup = Optional.empty();
         } else if (line.equals(EngineFiles.COMPARE_BACKUP.line())) {
             return Optional.of(backup.map(this::compareWith).orElse(SUCCESS));
@@ -198,7 +199,9 @@ public final class SimulatedEngine {
             runningVersion = "";
             return Optional.of(SUCCESS);
         }
-        return line.equals(EngineService.JOURNAL.line()) ? Optional.of(SUCCESS) : Optional.empty();
+        return line.equals(EngineService.JOURNAL.line()) || line.equals(Forwarding.KEEP.line())
+                ? Optional.of(SUCCESS)
+                : Optional.empty();
     }
 
     private Optional<ObjectNode> daemonConfig() {

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -173,7 +174,7 @@ public record ConfigureEngine(
                 throw downtime.rollBack(problem.get(), true, reopenSockets);
             }
         }
-        EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
+        Forwarding.keepAndFinishChange(host);
     }
 
     /**

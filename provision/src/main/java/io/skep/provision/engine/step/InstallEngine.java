@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -99,7 +100,10 @@ public record InstallEngine(
             EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
-            if (!before.installed()) {
+            if (before.installed()) {
+                // The new packages may bring others that reload the system's settings.
+                Forwarding.keep(host);
+            } else {
                 writeInitialSettings(host, snapshot, before, resolved);
             }
             try {
@@ -120,6 +124,8 @@ public record InstallEngine(
             }
             HostFacts.invalidate(host.connection());
             after = host.snapshot().status();
+        } else {
+            Forwarding.keep(host);
         }
         // A rollback selects by version, so it would only install another build of the previous version again.
         boolean isSameVersion =
@@ -354,7 +360,7 @@ public record InstallEngine(
                     + " is still running");
         }
         if (firstInstall) {
-            EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
+            Forwarding.keepAndFinishChange(host);
         }
         return verified;
     }

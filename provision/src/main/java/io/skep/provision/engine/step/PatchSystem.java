@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -70,6 +71,7 @@ public record PatchSystem(
                     + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
             return Entries.NONE;
         }
+        Forwarding.keep(host);
         downtime.begin();
         upgrade(host);
 

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -92,7 +93,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }
-        EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
+        EngineFiles.requireSuccess(host.connection().run(Forwarding.REMOVE_AND_DELETE_BACKUP));
         DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
             Optional<EngineInstaller> installer = EngineSources.find(host.facts(), EngineSpec.of(spec));

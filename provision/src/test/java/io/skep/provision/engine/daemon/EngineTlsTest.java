@@ -67,7 +67,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.DELETE_BACKUP.line());
+                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
         assertThat(engine.host.file(EngineFiles.DAEMON_JSON)).hasValue("""
                 {
                   "tlsverify" : true,
@@ -148,7 +148,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.DELETE_BACKUP.line());
+                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).hasValue(before);
         assertThat(certificateStatus(SPEC)).isEqualTo("valid");
     }
@@ -173,7 +173,7 @@ class EngineTlsTest {
         configure(SPEC);
 
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).isNotEqualTo(Optional.of(before));
-        assertThat(engine.host.changes()).last().isEqualTo(EngineFiles.DELETE_BACKUP.line());
+        assertThat(engine.host.changes()).last().isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -224,7 +224,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.DELETE_BACKUP.line());
+                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
@@ -50,7 +51,7 @@ class ConfigureEngineTest {
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.DELETE_BACKUP.line());
+                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -176,7 +177,7 @@ class ConfigureEngineTest {
         assertThat(engine.host.changes())
                 .contains(EngineService.REOPEN.line())
                 .last()
-                .isEqualTo(EngineFiles.DELETE_BACKUP.line());
+                .isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -230,7 +231,7 @@ class ConfigureEngineTest {
         assertThat(engine.host.changes())
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("rm -f " + DAEMON),
-                        line -> assertThat(line).isEqualTo(EngineFiles.DELETE_BACKUP.line()),
+                        line -> assertThat(line).isEqualTo(Forwarding.REMOVE_AND_DELETE_BACKUP.line()),
                         line -> assertThat(line).contains("apt-mark unhold"),
                         line -> assertThat(line).isEqualTo(EngineService.RESTART.line()),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()));

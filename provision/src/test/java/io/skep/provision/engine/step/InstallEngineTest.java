@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -42,7 +43,7 @@ class InstallEngineTest {
                                 .startsWith("detached act-1-install: ")
                                 .contains("docker.io=20.10.24+dfsg1-1+b3"),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()),
-                        line -> assertThat(line).isEqualTo(EngineFiles.DELETE_BACKUP.line()));
+                        line -> assertThat(line).isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line()));
         assertThat(engine.host.file("/etc/docker/daemon.json"))
                 .hasValueSatisfying(file -> assertThat(file).contains("\"log-driver\" : \"local\""));
         assertThat(Values.textOf(outputs, "version")).hasValue("20.10.24+dfsg1");
