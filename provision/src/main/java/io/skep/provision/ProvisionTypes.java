@@ -1,5 +1,6 @@
 package io.skep.provision;
 
+import io.skep.provision.engine.rules.LiveRestoreWarning;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
@@ -97,6 +98,7 @@ public final class ProvisionTypes {
                 new DataRootWarning(),
                 new MembersKeepStorage(),
                 new VersionWarnings(),
+                new LiveRestoreWarning(),
                 new CloudMtuWarning(),
                 new ClosedPortWarning(),
                 new SettingsCheck(),

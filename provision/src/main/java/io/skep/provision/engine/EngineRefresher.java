@@ -1,5 +1,8 @@
 package io.skep.provision.engine;
 
+import tools.jackson.databind.node.ObjectNode;
+import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
@@ -91,9 +94,12 @@ record EngineRefresher(
     private Observed refresh(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
         EngineStatus status = EngineStatus.read(host);
         if (!status.installed()) {
+            // The preflight reports a leftover file that is no JSON object.
+            survey(host, status, JsonValues.parseObject(EngineFiles.readText(host, EngineFiles.DAEMON_JSON)).orElseGet(JsonValues::empty));
             return new Observed.Absent();
         }
         EngineFiles files = EngineFiles.read(host, name);
+        survey(host, status, files.daemonJson());
         Entries values = withTls(observedSettings(files), host, files)
                 .with(EngineSpec.RUNNING, Values.bool(status.isOperational()))
                 .with(
@@ -137,6 +143,16 @@ record EngineRefresher(
                         EngineOutputs.clearRollbackReason(outputs(status, files, host), target.outputs()),
                         target.outputs(),
                         status));
+    }
+
+    private void survey(ReadOnlyConnection host, EngineStatus status, ObjectNode daemonJson)
+            throws RemoteException, InterruptedException {
+        boolean dockersRpms = EngineSources.getsDockersRpms(HostFacts.of(host), requested);
+        EngineSurvey.Reading reading = new EngineSurvey.Reading(
+                status.daemon().map(EngineStatus.Running::containerdVersion).orElse(""),
+                dockersRpms,
+                daemonJson.path("live-restore").asBoolean(false));
+        EngineSurvey.of(context).readings().put(target.address(), reading);
     }
 
     /** Returns whether an earlier apply has left a restart to do that no other difference may show. */

@@ -13,6 +13,13 @@ public final class EngineWarnings {
                     + " their overlay networks or their DNS. The warning names the fault and its report.",
             "Set `version` in the `engine` block to one that the warning recommends.");
 
+    public static final WarningType LIVE_RESTORE_ON_NODE = WarningType.notice(
+            "live-restore-on-node",
+            "Swarm node has live-restore",
+            "The host's own `daemon.json` enables `live-restore`, which Docker does not allow in a swarm. The"
+                    + " apply refuses to restart that engine or to add it to the swarm.",
+            "Set `options = { live-restore = false }` in the engine block, or remove the key from the file.");
+
     public static final WarningType ENGINE_VERSION_CAVEAT = WarningType.notice(
             "engine-version-caveat",
             "Engine version has a caveat",

@@ -2,6 +2,8 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.provision.warning.EngineWarnings;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -106,6 +108,8 @@ class EnginePreflightTest extends FleetFixture {
         assertThat(doctor.out()).contains("enables live-restore");
 
         writeTopology("28.5", "");
+        RunResult plan = skep.run("plan");
+        ExpectedWarnings.assertRaised(EngineWarnings.LIVE_RESTORE_ON_NODE, plan.out() + plan.err());
         assertRefused(skep.run("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
 
         writeTopology("27.5", "options = { live-restore = false }");

@@ -76,6 +76,7 @@ public record EngineStatus(
      * @param apiVersion the newest API version that it supports
      * @param architecture the architecture in Go's notation, such as {@code amd64}
      * @param components its working components, out of {@code Engine containerd runc docker-init}
+     * @param containerdVersion the version of its containerd, or empty if unknown
      * @param storageDriver the storage driver in use
      * @param usesContainerdStore whether it uses containerd's image store, whose image IDs differ from those of the classic store
      * @param dataRoot the data root in use
@@ -88,6 +89,7 @@ public record EngineStatus(
             String apiVersion,
             String architecture,
             Set<String> components,
+            String containerdVersion,
             String storageDriver,
             boolean usesContainerdStore,
             String dataRoot,
@@ -159,14 +161,20 @@ public record EngineStatus(
             return Optional.empty();
         }
         TreeSet<String> components = new TreeSet<>();
+        String containerdVersion = "";
         for (JsonNode component : serverJson.get().path("Components")) {
-            components.add(component.path("Name").asString(""));
+            String name = component.path("Name").asString("");
+            components.add(name);
+            if (name.equals("containerd")) {
+                containerdVersion = component.path("Version").asString("").replaceFirst("^v", "");
+            }
         }
         return Optional.of(new Running(
                 serverJson.get().path("Version").asString(""),
                 serverJson.get().path("ApiVersion").asString(""),
                 serverJson.get().path("Arch").asString(""),
                 components,
+                containerdVersion,
                 infoJson.get().path("driver").asString(""),
                 infoJson.get().path("status").toString().contains("io.containerd.snapshotter"),
                 infoJson.get().path("root").asString(""),

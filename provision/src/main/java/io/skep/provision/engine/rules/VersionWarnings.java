@@ -1,5 +1,7 @@
 package io.skep.provision.engine.rules;
 
+import io.skep.plans.apply.ReadContext;
+import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
@@ -24,6 +26,11 @@ import java.util.stream.Stream;
 
 /** Lists the {@link VersionNote}s that concern a plan, by the versions that run and that will run. */
 public final class VersionWarnings implements PlanCheck {
+
+    @Override
+    public Optional<Record> survey(ReadContext context, SurveyScope scope) {
+        return Optional.of(EngineSurvey.of(context));
+    }
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -55,11 +62,7 @@ public final class VersionWarnings implements PlanCheck {
                 case ROUTING_MESH ->
                     fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm)
                             .filter(_ -> !services(Service::usesRoutingMesh).isEmpty());
-                case OPEN_FILES ->
-                    fault(
-                            EngineWarnings.ENGINE_VERSION_CAVEAT,
-                            engine -> EngineMove.hasDockersPackages(engine.spec())
-                                    && entersWithout(engine, "default-ulimits"));
+                case OPEN_FILES -> openFiles();
                 case SOCKET_CLIENTS -> socketClients();
                 case ENCRYPTION -> encryption();
                 case IPV6_OVERLAY ->
@@ -91,6 +94,24 @@ public final class VersionWarnings implements PlanCheck {
             return affected.isEmpty()
                     ? Optional.empty()
                     : warning(type, affected, hosts(affected) + " will run " + versions() + ", with which");
+        }
+
+        /** A new node counts if others have the higher limit, because their tasks can move to it. */
+        private Optional<Diagnostic> openFiles() {
+            boolean swarmHasOld = engines.stream()
+                    .anyMatch(node -> node.inSwarm() && ContainerdMove.of(context, node).hasOld());
+            List<Address> affected = select(engine -> {
+                ContainerdMove containerd = ContainerdMove.of(context, engine);
+                return containerd.getsNewest()
+                        && (containerd.hasOld() || (engine.joins() && swarmHasOld))
+                        && !engine.spec().options().known().entries().containsKey("default-ulimits");
+            });
+            return affected.isEmpty()
+                    ? Optional.empty()
+                    : warning(
+                            EngineWarnings.ENGINE_VERSION_CAVEAT,
+                            affected,
+                            "Docker's packages may bring containerd " + note.describeVersions() + " to " + hosts(affected) + ", with which");
         }
 
         private Optional<Diagnostic> socketClients() {

@@ -223,8 +223,12 @@ public final class SimulatedEngine {
                     .put("ApiVersion", "1.41")
                     .put("Arch", "amd64");
             ArrayNode components = version.putArray("Components");
-            Stream.of("Engine", "containerd", "runc", "docker-init")
+            Stream.of("Engine", "runc", "docker-init")
                     .forEach(name -> components.addObject().put("Name", name));
+            components
+                    .addObject()
+                    .put("Name", "containerd")
+                    .put("Version", origin.equals(EngineSource.DOCKER.keyword()) ? "v2.2.0" : "1.7.24");
             ObjectNode info = JsonValues.empty()
                     .put("driver", daemon.path("storage-driver").asString("overlay2"))
                     .put("root", daemon.path("data-root").asString("/var/lib/docker"))

@@ -48,7 +48,7 @@ public final class EngineVersion {
      * Returns whether a version is in a range that includes both ends. A constraint stands for the newest version that it
      * allows, which is what skep installs. So does the upper end, which may be empty.
      */
-    static boolean isBetween(String first, String last, String version) {
+    public static boolean isBetween(String first, String last, String version) {
         int[] numbers = newestOf(commonPrefix(version));
         return isKnown(version)
                 && Arrays.compare(parseNumbers(first), numbers) <= 0

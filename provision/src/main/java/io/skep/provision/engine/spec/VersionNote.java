@@ -41,7 +41,7 @@ public record VersionNote(
         ENCRYPTION,
         /** If a plan enters these versions, and services mount the engine's socket. */
         SOCKET_CLIENTS,
-        /** If a plan enters these versions with Docker's own packages. */
+        /** If a plan enters these versions of containerd, not of the engine, with Docker's own packages. */
         OPEN_FILES,
         /** For {@code data_root}, and before a downgrade. */
         CONTAINERD_STORE,

@@ -34,6 +34,7 @@ class EngineStatusTest {
                                 "1.41",
                                 "amd64",
                                 Set.of("Engine", "containerd", "runc"),
+                                "",
                                 "overlayfs",
                                 true,
                                 "/opt/docker",

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.installer.debian;
 
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
@@ -39,12 +40,18 @@ record AptPackages(List<String> names, List<String> replaced) {
             """;
 
     private static final List<String> DISTRIBUTION_NAMES = List.of("docker.io", "docker-cli", "containerd", "runc");
-    private static final List<String> DOCKER_NAMES = List.of("docker-ce", "docker-ce-cli", "containerd.io");
+    private static final List<String> DOCKER_NAMES =
+            List.of("docker-ce", "docker-ce-cli", "containerd.io", "docker-ce-rootless-extras");
+
+    private static final String MATCH_EXTRAS = Scripts.load(AptPackages.class, "rootless-extras.sh");
+
+    /** Brings Docker's package for rootless mode to the engine's version, if both are installed. */
+    static final Command MATCH_ROOTLESS_EXTRAS = AptScript.of(MATCH_EXTRAS);
 
     /** The packages provided by Debian and Ubuntu. */
     static final AptPackages DISTRIBUTION = new AptPackages(
             DISTRIBUTION_NAMES,
-            concat(DOCKER_NAMES, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
+            concat(DOCKER_NAMES, "docker-buildx-plugin", "docker-compose-plugin"));
 
     /** The packages provided by Docker. */
     static final AptPackages DOCKER = new AptPackages(DOCKER_NAMES, concat(DISTRIBUTION_NAMES, "podman-docker"));
@@ -126,10 +133,10 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /**
      * Returns a command that installs the RootlessKit package and its dependencies for ID mapping, networking and
-     * resource limits.
+     * resource limits. It upgrades none of them, because that package may be held.
      */
     static Command installRootlessExtras(String rootlessKitPackage) {
-        return AptScript.of("apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session\n");
+        return AptScript.of("apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session --no-upgrade\n");
     }
 
     /** Returns a command that installs a plugin of the CLI. It updates the indexes only if they do not lead to it. */
@@ -145,12 +152,12 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /**
      * Returns a command that upgrades all packages except these, regardless of who installed them. Those that are not
-     * already held are held during the upgrade.
+     * already held are held during the upgrade. Rootless extras of another version than the engine's are corrected.
      */
     Command upgradeOthers(HostFacts facts) {
         return AptScript.of(PackageScript.waitForCloudInit(facts) + """
                 apt update -o APT::Update::Error-Mode=any || exit 1
-                free=
+                %sfree=
                 for package in %s; do
                   if dpkg-query -W -f '${Status}' "$package" 2> /dev/null | grep -qx 'install ok installed'; then free="$free $package"; fi
                 done
@@ -159,7 +166,7 @@ record AptPackages(List<String> names, List<String> replaced) {
                 status=$?
                 [ -z "$free" ] || apt-mark unhold $free
                 exit $status
-                """.formatted(String.join(" ", names)));
+                """.formatted(MATCH_EXTRAS, String.join(" ", names)));
     }
 
     /**

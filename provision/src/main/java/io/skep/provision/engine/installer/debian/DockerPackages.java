@@ -74,12 +74,12 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
     }
 
     /**
-     * Installs exact versions: the CLI matches the engine, and containerd, which is versioned separately, gets its
-     * newest version.
+     * Installs exact versions: the CLI and any rootless extras match the engine. containerd gets its newest version even
+     * for an old engine, because its package also brings the fixes of runc.
      */
     @Override
     public Command install(Optional<String> version, String listing) {
-        return installCommand(version, listing);
+        return installCommand(version, listing).and(AptPackages.MATCH_ROOTLESS_EXTRAS);
     }
 
     /** Returns the install command for these packages, independent of the repository that they come from. */
@@ -116,7 +116,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command installRootlessExtras() {
-        return AptPackages.installRootlessExtras("docker-ce-rootless-extras");
+        return AptPackages.installRootlessExtras("docker-ce-rootless-extras").and(AptPackages.MATCH_ROOTLESS_EXTRAS);
     }
 
     @Override

@@ -61,6 +61,12 @@ public final class EngineSources {
                         + ". Install Docker Engine on the host manually, and skep will configure it"));
     }
 
+    /** Returns whether the engine would come from Docker's RPMs, which some systems get by default. */
+    public static boolean getsDockersRpms(HostFacts facts, EngineSpec spec) {
+        boolean fromPackages = Set.of(EngineSource.DISTRIBUTION, EngineSource.DOCKER).contains(spec.sourceOrDefault());
+        return fromPackages && find(facts, spec).orElse(null) instanceof RpmPackages rpms && rpms.isDockers();
+    }
+
     /** Returns a message that explains why no installer supports the host. */
     public static String unsupportedReason(HostFacts facts, EngineSpec spec) {
         String host =

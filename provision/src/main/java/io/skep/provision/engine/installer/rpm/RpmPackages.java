@@ -1,5 +1,6 @@
 package io.skep.provision.engine.installer.rpm;
 
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
@@ -52,6 +53,8 @@ public record RpmPackages(
             fi
             """;
 
+    private static final String MATCH_ROOTLESS_EXTRAS = Scripts.load(RpmPackages.class, "rootless-extras.sh");
+
     private static final Set<String> PACKAGE_MANAGERS = Set.of("dnf", "yum");
 
     /**
@@ -80,18 +83,19 @@ public record RpmPackages(
     /** Returns an installer for Docker's packages for each system that Docker builds them for. */
     public static List<EngineInstaller> dockerInstallers(DockerRepository docker) {
         return List.of(
-                dockerInstaller(docker, "rhel", Set.of("rhel")),
-                dockerInstaller(docker, "centos", Set.of("centos", "rocky", "almalinux", "ol")),
-                dockerInstaller(docker, "fedora", Set.of("fedora")));
+                dockerInstaller(docker, RpmRepository.of(docker, "rhel"), Set.of("rhel")),
+                dockerInstaller(docker, RpmRepository.ofRebuilds(docker), Set.of("rocky", "almalinux", "ol")),
+                dockerInstaller(docker, RpmRepository.of(docker, "centos"), Set.of("centos")),
+                dockerInstaller(docker, RpmRepository.of(docker, "fedora"), Set.of("fedora")));
     }
 
-    private static EngineInstaller dockerInstaller(DockerRepository docker, String directory, Set<String> systems) {
+    private static EngineInstaller dockerInstaller(DockerRepository docker, RpmRepository repository, Set<String> systems) {
         return new RpmPackages(
                 docker.description(),
                 systems,
                 "docker-ce",
                 "docker-ce-cli",
-                Optional.of(RpmRepository.of(docker, directory)));
+                Optional.of(repository));
     }
 
     @Override
@@ -99,6 +103,11 @@ public record RpmPackages(
         return systems.contains(facts.system())
                 && facts.usesSystemd()
                 && PACKAGE_MANAGERS.contains(facts.packageManager());
+    }
+
+    /** Returns whether these are Docker's own packages. */
+    public boolean isDockers() {
+        return repository.isPresent();
     }
 
     @Override
@@ -134,9 +143,17 @@ public record RpmPackages(
         return parseList(listing).getOrDefault(enginePackage, List.of());
     }
 
-    /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
+    /** Docker's engine package pulls in the newest rootless extras, whatever its own version. */
     @Override
     public Command install(Optional<String> version, String listing) {
+        Command engine = installEngine(version, listing);
+        return isDockers()
+                ? engine.and(PackageScript.of(FIND_PACKAGE_MANAGER + MATCH_ROOTLESS_EXTRAS))
+                : engine;
+    }
+
+    /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
+    private Command installEngine(Optional<String> version, String listing) {
         String quotedSpecs = quotedSpecs(version, listing);
         return PackageScript.of(findPackageManager() + """
             "$tool" -q -y versionlock delete %1$s > /dev/null 2>&1
@@ -178,7 +195,7 @@ public record RpmPackages(
     @Override
     public Command installBuildx() {
         return PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y install "
-                + (repository.isPresent() ? "docker-buildx-plugin" : "docker-buildx") + "\n");
+                + (isDockers() ? "docker-buildx-plugin" : "docker-buildx") + "\n");
     }
 
     @Override
@@ -192,6 +209,7 @@ public record RpmPackages(
                 "sh",
                 "-c",
                 findPackageManager() + "\"$tool\" -q -y versionlock delete " + lockedPackages()
+                        + (isDockers() ? " docker-ce-rootless-extras" : "")
                         + " > /dev/null 2>&1\nexit 0\n");
     }
 
@@ -213,7 +231,7 @@ public record RpmPackages(
     @Override
     public Command upgradeSystem(HostFacts facts) {
         return PackageScript.of(PackageScript.waitForCloudInit(facts) + findPackageManager()
-                + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n");
+                + "\"$tool\" -q clean expire-cache || exit 1\n" + MATCH_ROOTLESS_EXTRAS + "\"$tool\" -y upgrade\n");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.installer.rpm;
 
+import java.util.Optional;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.facts.HostFacts;
@@ -12,8 +13,9 @@ import io.skep.provision.facts.HostFacts;
  * @param url the URL of the directory that contains a subdirectory for each release, and the key {@code gpg}
  * @param channel the release channel, {@code stable} or {@code test}
  * @param fingerprint the key's fingerprint, without spaces
+ * @param fallbackUrl a second repository with the same key, for the versions that the first one lacks
  */
-record RpmRepository(String url, String channel, String fingerprint) {
+record RpmRepository(String url, String channel, String fingerprint, Optional<String> fallbackUrl) {
 
     private static final String DOCKER_FINGERPRINT = "060A61C51B558A7F742B77AAC52FEB6B621E9F35";
     private static final String KEY_DIRECTORY = "/etc/pki/rpm-gpg";
@@ -27,14 +29,24 @@ record RpmRepository(String url, String channel, String fingerprint) {
      * {@code fedora}.
      */
     static RpmRepository of(DockerRepository docker, String directory) {
-        return new RpmRepository(docker.url(directory), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT));
+        return new RpmRepository(docker.url(directory), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT), Optional.empty());
+    }
+
+    /**
+     * Returns the repository for the rebuilds of RHEL. Docker's packages for a release of CentOS end with that release, years
+     * before those for RHEL. But they began earlier, so a pinned version or a rollback may need them.
+     */
+    static RpmRepository ofRebuilds(DockerRepository docker) {
+        RpmRepository rhel = of(docker, "rhel");
+        return docker.mirror().isEmpty()
+                ? new RpmRepository(rhel.url, rhel.channel, rhel.fingerprint, Optional.of(docker.url("centos")))
+                : rhel;
     }
 
     /**
      * Returns a script fragment that adds the repository to a host. It expects the package manager in {@code $tool}.
      */
     String script(HostFacts facts) {
-        String release = facts.version().split("\\.", 2)[0];
         String key = KEY_DIRECTORY + "/RPM-GPG-KEY-skep-docker-" + fingerprint.substring(fingerprint.length() - 8);
         return """
             key=%1$s
@@ -55,15 +67,29 @@ record RpmRepository(String url, String channel, String fingerprint) {
               mv "$work/key" "$key"
             fi
             """.formatted(key, Command.quote(url), fingerprint)
-                + """
-            cat > %s <<'END'
-            [skep-docker]
+                + "cat > " + REPO_FILE + " <<'END'\n" + sections(facts, key) + "END\n";
+    }
+
+    private String sections(HostFacts facts, String key) {
+        // Docker builds for this architecture only on CentOS.
+        if (fallbackUrl.isEmpty() || facts.architecture().equals("ppc64le")) {
+            return section("skep-docker", fallbackUrl.orElse(url), facts, key);
+        }
+        // Of two packages with one version, dnf takes the one with the lower cost, which is 1000 by default.
+        return section("skep-docker", url, facts, key)
+                + section("skep-docker-fallback", fallbackUrl.get(), facts, key)
+                + "cost=2000\nskip_if_unavailable=1\n";
+    }
+
+    private String section(String id, String baseUrl, HostFacts facts, String key) {
+        String release = facts.version().split("\\.", 2)[0];
+        return """
+            [%s]
             name=Docker Engine, written by skep
             baseurl=%s/%s/$basearch/%s
             enabled=1
             gpgcheck=1
             gpgkey=file://%s
-            END
-            """.formatted(REPO_FILE, url, release, channel, key);
+            """.formatted(id, baseUrl, release, channel, key);
     }
 }

@@ -72,7 +72,7 @@ class RpmPackagesTest {
     @Test
     void installs_the_exact_version_and_locks_the_installed_packages() {
         assertThat(rocky.install(Optional.of("28.5.2-1.el9"), DNF4).line())
-                .isEqualTo("sh -c '" + """
+                .startsWith("sh -c '" + """
                         tool=$(command -v dnf || command -v yum) || exit 1
                         "$tool" -q -y versionlock delete docker-ce docker-ce-cli containerd.io containerd runc > /dev/null 2>&1
                         "$tool" -y install docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9 && { rpm -q docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9 > /dev/null || "$tool" -y downgrade docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9; }
@@ -84,7 +84,7 @@ class RpmPackagesTest {
                           *) "$tool" -y install yum-plugin-versionlock ;;
                         esac || exit 1
                         "$tool" -q -y versionlock add $there && exit "$status"
-                        """.replace("'", "'\\''") + "'");
+                        """.replace("'", "'\\''") + "' && ");
     }
 
     @ParameterizedTest
@@ -92,11 +92,37 @@ class RpmPackagesTest {
     void locks_the_engine_again_whether_or_not_the_upgrade_succeeds(int upgrade, int exit) throws Exception {
         LocalShell shell = new LocalShell(directory);
         shell.stub("dnf", "echo \"$*\" >> ran; case $* in *' install '*) exit " + upgrade + ";; esac");
-        shell.stub("rpm", "echo docker-ce; echo 'package runc is not installed'");
+        shell.stub("rpm", "case $* in *extras) exit 1;; esac; echo docker-ce; echo 'package runc is not installed'");
 
         assertThat(shell.run(rocky.install(Optional.empty(), DNF4)).exit()).isEqualTo(exit);
 
         assertThat(directory.resolve("ran")).content().endsWith("-q -y versionlock add docker-ce\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rocky", "almalinux", "ol"})
+    void a_rebuild_of_rhel_gets_new_versions_from_rhel_and_old_ones_from_centos(String system) {
+        assertThat(installerFor(system, "8.10", "dnf").prepare(facts(system, "8.10", "dnf"), false).line())
+                .containsSubsequence("linux/rhel/8/$basearch", "linux/centos/8/$basearch", "cost=2000");
+    }
+
+    @Test
+    void installing_and_patching_bring_the_rootless_extras_to_the_engines_version_and_lock_them() throws Exception {
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("dnf", "echo \"$*\" >> ran; case $* in *'versionlock list') echo 'docker-ce-3:28.5.2-1.el9.*';; esac");
+        shell.stub("rpm", "case $* in *extras) echo 29.5.0-1.el9;; *) echo 28.5.2-1.el9;; esac");
+
+        for (Command command : List.of(
+                rocky.install(Optional.of("28.5.2-1.el9"), DNF4),
+                ((RpmPackages) rocky).upgradeSystem(facts("rocky", "9.6", "dnf")))) {
+            assertThat(shell.run(command).exit()).isZero();
+            assertThat(Files.readAllLines(directory.resolve("ran")))
+                    .containsSubsequence(
+                            "-y install docker-ce-rootless-extras-28.5.2-1.el9",
+                            "-q -y versionlock add docker-ce-rootless-extras");
+            Files.delete(directory.resolve("ran"));
+        }
+        assertThat(rocky.releaseHold().line()).contains("docker-ce-rootless-extras");
     }
 
     @Test
@@ -131,12 +157,12 @@ class RpmPackagesTest {
     void adds_the_docker_repository_if_the_distribution_has_no_engine() {
         assertThat(rocky.prepare(facts("rocky", "9.6", "dnf"), false).line())
                 .contains(
-                        "url=https://download.docker.com/linux/centos\n",
+                        "url=https://download.docker.com/linux/rhel\n",
                         "curl -fsSL --retry 3 --max-time 60 -o \"$work/key\" \"$url/gpg\"",
                         "if [ \"$found\" != 060A61C51B558A7F742B77AAC52FEB6B621E9F35 ]; then",
                         "cat > /etc/yum.repos.d/skep-docker.repo",
                         """
-                        baseurl=https://download.docker.com/linux/centos/9/$basearch/stable
+                        baseurl=https://download.docker.com/linux/rhel/9/$basearch/stable
                         enabled=1
                         gpgcheck=1
                         gpgkey=file:///etc/pki/rpm-gpg/RPM-GPG-KEY-skep-docker-621E9F35

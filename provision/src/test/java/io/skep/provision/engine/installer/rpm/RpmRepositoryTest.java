@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.rpm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class RpmRepositoryTest {
     }
 
     private String run() throws IOException, InterruptedException {
-        String script = new RpmRepository("https://download.docker.com/linux/centos", "stable", TRUSTED_FINGERPRINT)
+        String script = new RpmRepository("https://download.docker.com/linux/centos", "stable", TRUSTED_FINGERPRINT, Optional.empty())
                 .script(ROCKY)
                 .replace("file:///etc", "file:///there")
                 .replace("/etc/", root + "/etc/");
