@@ -1,6 +1,5 @@
 package io.skep.provision;
 
-import io.skep.provision.engine.rules.LiveRestoreWarning;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
@@ -14,6 +13,7 @@ import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
+import io.skep.provision.engine.rules.LiveRestoreWarning;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.MembersKeepStorage;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;

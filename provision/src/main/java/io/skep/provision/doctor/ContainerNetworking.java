@@ -1,14 +1,14 @@
 package io.skep.provision.doctor;
 
-import io.skep.plans.remote.Scripts;
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.problem.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +23,8 @@ public final class ContainerNetworking {
      * The check script. It skips a rootless engine, which has its own network namespace. It supports both iptables
      * backends and nftables.
      */
-    public static final Command COMMAND =
-            Command.readOnly("sh", "-c", Forwarding.FUNCTIONS + TimeLimits.scaleScript("""
+    public static final Command COMMAND = Command.readOnly(
+                    "sh", "-c", Forwarding.FUNCTIONS + TimeLimits.scaleScript("""
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
         bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
@@ -45,7 +45,8 @@ public final class ContainerNetworking {
         for chain in PREROUTING FORWARD; do
           echo "$rules" | grep -q -- "^-A $chain .*-j DOCKER" || echo "Docker's iptables rules are missing from $chain"
         done
-        """)).withTimeout(Duration.ofSeconds(40));
+        """))
+            .withTimeout(Duration.ofSeconds(40));
 
     private ContainerNetworking() {}
 
@@ -63,16 +64,19 @@ public final class ContainerNetworking {
                             + result.stderr().strip(),
                     false);
         }
-        List<String> faults = result.stdout().lines().filter(line -> !line.isBlank() && !Scripts.isAnswer(line)).toList();
+        List<String> faults = result.stdout()
+                .lines()
+                .filter(line -> !line.isBlank() && !Scripts.isAnswer(line))
+                .toList();
         Problem.Subject subject = Problem.Subject.of(Problem.SubjectKind.HOST, name);
         return faults.isEmpty()
                 ? Forwarding.threat(result.stdout())
-                        .map(threat -> Problem.warning("networking", subject, threat, "", Problem.manual(Forwarding.REMEDY)))
+                        .map(threat ->
+                                Problem.warning("networking", subject, threat, "", Problem.manual(Forwarding.REMEDY)))
                 : Optional.of(Problem.error(
                         "networking",
                         subject,
-                        "container networking is broken: "
-                                + String.join("; ", faults),
+                        "container networking is broken: " + String.join("; ", faults),
                         "",
                         List.of(
                                 new NextStep.Manual("Keep firewall reloads from flushing Docker's rules."),

@@ -1,8 +1,5 @@
 package io.skep.provision.engine;
 
-import tools.jackson.databind.node.ObjectNode;
-import io.skep.provision.engine.spec.JsonValues;
-import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
@@ -21,6 +18,7 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
@@ -29,6 +27,7 @@ import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.login.Logins;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Refreshes one engine from the files on its host and from the running daemon. Only the settings that appear in the
@@ -95,7 +95,11 @@ record EngineRefresher(
         EngineStatus status = EngineStatus.read(host);
         if (!status.installed()) {
             // The preflight reports a leftover file that is no JSON object.
-            survey(host, status, JsonValues.parseObject(EngineFiles.readText(host, EngineFiles.DAEMON_JSON)).orElseGet(JsonValues::empty));
+            survey(
+                    host,
+                    status,
+                    JsonValues.parseObject(EngineFiles.readText(host, EngineFiles.DAEMON_JSON))
+                            .orElseGet(JsonValues::empty));
             return new Observed.Absent();
         }
         EngineFiles files = EngineFiles.read(host, name);

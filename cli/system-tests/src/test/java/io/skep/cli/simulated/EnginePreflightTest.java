@@ -2,10 +2,10 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.provision.warning.EngineWarnings;
-import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.simulated.Fate;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.provision.warning.EngineWarnings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -109,7 +109,8 @@ class VersionWarningsTest {
     void the_limit_of_open_files_follows_containerd_and_not_the_engine() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.edit(VERSION, "source = \"docker\"  version = \"28.5\"");
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains("containerd 2 or later", "default-ulimits");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("containerd 2 or later", "default-ulimits");
 
         fleet.edit("28.5", "29.0");
         assertThat(fleet.runSuccessfully("plan")).doesNotContain("default-ulimits");

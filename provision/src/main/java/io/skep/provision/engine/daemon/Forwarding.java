@@ -21,7 +21,8 @@ public final class Forwarding {
     /** Defines the shell function {@code say_forwarding_threats}, whose output {@link #threat} reads. */
     public static final String FUNCTIONS = Scripts.load(Forwarding.class, "forwarding.sh");
 
-    public static final String REMEDY = "Remove that line from the file. The engine turns forwarding on when it starts.";
+    public static final String REMEDY =
+            "Remove that line from the file. The engine turns forwarding on when it starts.";
 
     static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep-forwarding.conf";
     private static final String SCRIPT = "/etc/docker/skep-forwarding.sh";
@@ -78,7 +79,8 @@ public final class Forwarding {
                             + result.stderr().strip());
         }
         threat(output)
-                .ifPresent(threat -> host.context().progress("warning: " + host.name() + ": " + threat + ". " + REMEDY));
+                .ifPresent(
+                        threat -> host.context().progress("warning: " + host.name() + ": " + threat + ". " + REMEDY));
     }
 
     /** Returns a sentence without a final period if a script's output names files that would turn forwarding off. */

@@ -45,8 +45,8 @@ public final class LiveRestoreWarning implements PlanCheck {
                         .map(EngineSpec::of)
                         .filter(spec -> spec.options().isComplete() && !setsOption(spec))
                         .isPresent();
-        boolean startsOrJoins =
-                !(context.change(engine) instanceof Change.NoOp) || context.change(engine.node()) instanceof Change.Create;
+        boolean startsOrJoins = !(context.change(engine) instanceof Change.NoOp)
+                || context.change(engine.node()) instanceof Change.Create;
         return staysInFile && startsOrJoins && context.spec(engine.node()).isPresent();
     }
 

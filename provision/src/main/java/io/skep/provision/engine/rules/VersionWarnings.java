@@ -1,7 +1,6 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
@@ -11,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
+import io.skep.provision.engine.daemon.EngineSurvey;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.spec.VersionNote;
 import io.skep.provision.facts.TopologyFacts.Log;
@@ -99,7 +99,8 @@ public final class VersionWarnings implements PlanCheck {
         /** A new node counts if others have the higher limit, because their tasks can move to it. */
         private Optional<Diagnostic> openFiles() {
             boolean swarmHasOld = engines.stream()
-                    .anyMatch(node -> node.inSwarm() && ContainerdMove.of(context, node).hasOld());
+                    .anyMatch(node ->
+                            node.inSwarm() && ContainerdMove.of(context, node).hasOld());
             List<Address> affected = select(engine -> {
                 ContainerdMove containerd = ContainerdMove.of(context, engine);
                 return containerd.getsNewest()
@@ -111,7 +112,8 @@ public final class VersionWarnings implements PlanCheck {
                     : warning(
                             EngineWarnings.ENGINE_VERSION_CAVEAT,
                             affected,
-                            "Docker's packages may bring containerd " + note.describeVersions() + " to " + hosts(affected) + ", with which");
+                            "Docker's packages may bring containerd " + note.describeVersions() + " to "
+                                    + hosts(affected) + ", with which");
         }
 
         private Optional<Diagnostic> socketClients() {

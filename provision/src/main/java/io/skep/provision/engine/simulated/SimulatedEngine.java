@@ -1,6 +1,5 @@
 package io.skep.provision.engine.simulated;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.daemon.ContainerCheck;
@@ -11,6 +10,7 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.HostNetwork;
 import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.PresentImages;

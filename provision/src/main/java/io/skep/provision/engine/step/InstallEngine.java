@@ -1,6 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -19,6 +18,7 @@ import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -16,6 +15,7 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -15,6 +14,7 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.installer.EngineInstaller;

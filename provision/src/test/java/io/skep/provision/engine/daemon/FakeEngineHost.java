@@ -161,7 +161,10 @@ public final class FakeEngineHost {
                 "installed Docker version " + binary.get() + ", build 297e128\n" + (unfinished ? "unfinished\n" : "");
         String pending = host.changes().lastIndexOf(EngineFiles.BACK_UP.line())
                         > Math.max(
-                                host.changes().stream().map(line -> line.endsWith(EngineFiles.DELETE_BACKUP.line())).toList().lastIndexOf(true),
+                                host.changes().stream()
+                                        .map(line -> line.endsWith(EngineFiles.DELETE_BACKUP.line()))
+                                        .toList()
+                                        .lastIndexOf(true),
                                 host.changes().lastIndexOf(EngineFiles.RESTORE.line()))
                 ? "pending\n"
                 : "";

@@ -39,7 +39,10 @@ class ForwardingTest {
 
         assertThat(keep()).isEmpty();
 
-        assertThat(root.resolve(SETTING)).content().contains("net.ipv4.ip_forward=1").doesNotContain("ipv6");
+        assertThat(root.resolve(SETTING))
+                .content()
+                .contains("net.ipv4.ip_forward=1")
+                .doesNotContain("ipv6");
     }
 
     @Test

@@ -38,7 +38,7 @@ class LogLimitTest {
                         observed -> assertThat(observed.values()).isEqualTo(PLAIN));
         int changes = engine.host.changes().size();
         apply(engine, PLAIN);
-        assertThat(engine.host.changes()).hasSize(changes);
+        assertThat(engine.host.changes().stream().skip(changes)).containsExactly(Forwarding.KEEP.line());
     }
 
     @Test
@@ -67,12 +67,12 @@ class LogLimitTest {
     }
 
     @Test
-    void does_not_change_an_existing_engine() throws Exception {
+    void does_not_limit_an_existing_engine() throws Exception {
         FakeEngineHost adopted = FakeEngineHost.runningVersion("20.10.24+dfsg1");
 
         apply(adopted, PLAIN);
 
-        assertThat(adopted.host.changes()).isEmpty();
+        assertThat(adopted.host.changes()).containsExactly(Forwarding.KEEP.line());
     }
 
     private static void apply(FakeEngineHost engine, Entries spec) throws Exception {

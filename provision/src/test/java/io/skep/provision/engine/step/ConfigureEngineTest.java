@@ -3,7 +3,6 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
@@ -16,6 +15,7 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -14,6 +13,7 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
+import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,12 +84,12 @@ class InstallEngineTest {
     }
 
     @Test
-    void leaves_an_engine_of_the_desired_version_unchanged() throws Exception {
+    void only_keeps_forwarding_on_for_an_engine_of_the_desired_version() throws Exception {
         FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.5+dfsg1");
 
         install(engine, SPEC);
 
-        assertThat(engine.host.changes()).isEmpty();
+        assertThat(engine.host.changes()).containsExactly(Forwarding.KEEP.line());
     }
 
     @Test
@@ -135,7 +135,8 @@ class InstallEngineTest {
 
         install(engine, SPEC);
 
-        assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
+        assertThat(engine.host.changes())
+                .containsExactly(Forwarding.KEEP.line(), EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.skep.provision.engine.installer.debian;
 
-import io.skep.plans.remote.Scripts;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 import java.util.ArrayList;
@@ -49,9 +49,8 @@ record AptPackages(List<String> names, List<String> replaced) {
     static final Command MATCH_ROOTLESS_EXTRAS = AptScript.of(MATCH_EXTRAS);
 
     /** The packages provided by Debian and Ubuntu. */
-    static final AptPackages DISTRIBUTION = new AptPackages(
-            DISTRIBUTION_NAMES,
-            concat(DOCKER_NAMES, "docker-buildx-plugin", "docker-compose-plugin"));
+    static final AptPackages DISTRIBUTION =
+            new AptPackages(DISTRIBUTION_NAMES, concat(DOCKER_NAMES, "docker-buildx-plugin", "docker-compose-plugin"));
 
     /** The packages provided by Docker. */
     static final AptPackages DOCKER = new AptPackages(DOCKER_NAMES, concat(DISTRIBUTION_NAMES, "podman-docker"));
@@ -136,7 +135,8 @@ record AptPackages(List<String> names, List<String> replaced) {
      * resource limits. It upgrades none of them, because that package may be held.
      */
     static Command installRootlessExtras(String rootlessKitPackage) {
-        return AptScript.of("apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session --no-upgrade\n");
+        return AptScript.of(
+                "apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session --no-upgrade\n");
     }
 
     /** Returns a command that installs a plugin of the CLI. It updates the indexes only if they do not lead to it. */
@@ -155,7 +155,8 @@ record AptPackages(List<String> names, List<String> replaced) {
      * already held are held during the upgrade. Rootless extras of another version than the engine's are corrected.
      */
     Command upgradeOthers(HostFacts facts) {
-        return AptScript.of(PackageScript.waitForCloudInit(facts) + """
+        return AptScript.of(
+                PackageScript.waitForCloudInit(facts) + """
                 apt update -o APT::Update::Error-Mode=any || exit 1
                 %sfree=
                 for package in %s; do

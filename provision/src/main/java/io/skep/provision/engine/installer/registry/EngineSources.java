@@ -63,7 +63,8 @@ public final class EngineSources {
 
     /** Returns whether the engine would come from Docker's RPMs, which some systems get by default. */
     public static boolean getsDockersRpms(HostFacts facts, EngineSpec spec) {
-        boolean fromPackages = Set.of(EngineSource.DISTRIBUTION, EngineSource.DOCKER).contains(spec.sourceOrDefault());
+        boolean fromPackages =
+                Set.of(EngineSource.DISTRIBUTION, EngineSource.DOCKER).contains(spec.sourceOrDefault());
         return fromPackages && find(facts, spec).orElse(null) instanceof RpmPackages rpms && rpms.isDockers();
     }
 

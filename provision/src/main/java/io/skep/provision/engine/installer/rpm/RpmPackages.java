@@ -1,7 +1,7 @@
 package io.skep.provision.engine.installer.rpm;
 
-import io.skep.plans.remote.Scripts;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.PackageScript;
@@ -89,13 +89,9 @@ public record RpmPackages(
                 dockerInstaller(docker, RpmRepository.of(docker, "fedora"), Set.of("fedora")));
     }
 
-    private static EngineInstaller dockerInstaller(DockerRepository docker, RpmRepository repository, Set<String> systems) {
-        return new RpmPackages(
-                docker.description(),
-                systems,
-                "docker-ce",
-                "docker-ce-cli",
-                Optional.of(repository));
+    private static EngineInstaller dockerInstaller(
+            DockerRepository docker, RpmRepository repository, Set<String> systems) {
+        return new RpmPackages(docker.description(), systems, "docker-ce", "docker-ce-cli", Optional.of(repository));
     }
 
     @Override
@@ -147,9 +143,7 @@ public record RpmPackages(
     @Override
     public Command install(Optional<String> version, String listing) {
         Command engine = installEngine(version, listing);
-        return isDockers()
-                ? engine.and(PackageScript.of(FIND_PACKAGE_MANAGER + MATCH_ROOTLESS_EXTRAS))
-                : engine;
+        return isDockers() ? engine.and(PackageScript.of(FIND_PACKAGE_MANAGER + MATCH_ROOTLESS_EXTRAS)) : engine;
     }
 
     /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */

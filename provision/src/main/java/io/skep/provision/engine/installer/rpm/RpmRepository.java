@@ -1,9 +1,9 @@
 package io.skep.provision.engine.installer.rpm;
 
-import java.util.Optional;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.facts.HostFacts;
+import java.util.Optional;
 
 /**
  * Docker's RPM repository, or a mirror of it. The signing key is downloaded once and accepted only if it has the pinned
@@ -29,7 +29,8 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
      * {@code fedora}.
      */
     static RpmRepository of(DockerRepository docker, String directory) {
-        return new RpmRepository(docker.url(directory), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT), Optional.empty());
+        return new RpmRepository(
+                docker.url(directory), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT), Optional.empty());
     }
 
     /**

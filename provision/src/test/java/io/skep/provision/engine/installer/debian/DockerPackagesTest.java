@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.LocalShell;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.facts.HostFacts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,21 +45,24 @@ class DockerPackagesTest {
     }
 
     @Test
-    void the_rootless_extras_get_the_engines_version_and_are_held_and_removed_with_it(@TempDir Path directory) throws Exception {
+    void the_rootless_extras_get_the_engines_version_and_are_held_and_removed_with_it(@TempDir Path directory)
+            throws Exception {
         LocalShell shell = new LocalShell(directory);
         shell.stub("dpkg-query", "case $* in *extras) echo installed 5:29.5.0-1;; *) echo installed 5:28.5.2-1;; esac");
         shell.stub("apt-cache", "echo 'docker-ce-rootless-extras | 5:28.5.2-1 | mirror Packages'");
         shell.stub("apt-get", "echo \"$*\" >> ran");
         shell.stub("apt-mark", "echo \"$*\" >> ran; echo docker-ce");
 
-        for (Command command : List.of(packages.installRootlessExtras(), new DebianPackages().upgradeSystem(bookworm))) {
+        for (Command command :
+                List.of(packages.installRootlessExtras(), new DebianPackages().upgradeSystem(bookworm))) {
             assertThat(shell.run(command).exit()).isZero();
             assertThat(directory.resolve("ran"))
                     .content()
                     .containsSubsequence("docker-ce-rootless-extras=5:28.5.2-1\n", "hold docker-ce-rootless-extras\n");
             Files.delete(directory.resolve("ran"));
         }
-        assertThat(packages.install(Optional.empty(), LISTING).line()).endsWith(AptPackages.MATCH_ROOTLESS_EXTRAS.line());
+        assertThat(packages.install(Optional.empty(), LISTING).line())
+                .endsWith(AptPackages.MATCH_ROOTLESS_EXTRAS.line());
         assertThat(List.of(packages.releaseHold(), packages.uninstall()))
                 .allMatch(command -> command.line().contains("docker-ce-rootless-extras"));
     }

@@ -139,6 +139,7 @@ class BundledEngineTest {
         FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"));
         buildBundle(new EngineSelection.Archive(directory.resolve("docker.tgz")));
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=aarch64\n");
+        HostFacts.invalidate(engine.host);
         context = new FakeHostContext(directory).withHost("real", engine.host);
         assertThat(firstProblem(Optional.empty()))
                 .endsWith(" was built for amd64, but the host's architecture is aarch64.");

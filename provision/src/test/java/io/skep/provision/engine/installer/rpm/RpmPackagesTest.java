@@ -102,14 +102,17 @@ class RpmPackagesTest {
     @ParameterizedTest
     @CsvSource({"rocky", "almalinux", "ol"})
     void a_rebuild_of_rhel_gets_new_versions_from_rhel_and_old_ones_from_centos(String system) {
-        assertThat(installerFor(system, "8.10", "dnf").prepare(facts(system, "8.10", "dnf"), false).line())
+        assertThat(installerFor(system, "8.10", "dnf")
+                        .prepare(facts(system, "8.10", "dnf"), false)
+                        .line())
                 .containsSubsequence("linux/rhel/8/$basearch", "linux/centos/8/$basearch", "cost=2000");
     }
 
     @Test
     void installing_and_patching_bring_the_rootless_extras_to_the_engines_version_and_lock_them() throws Exception {
         LocalShell shell = new LocalShell(directory);
-        shell.stub("dnf", "echo \"$*\" >> ran; case $* in *'versionlock list') echo 'docker-ce-3:28.5.2-1.el9.*';; esac");
+        shell.stub(
+                "dnf", "echo \"$*\" >> ran; case $* in *'versionlock list') echo 'docker-ce-3:28.5.2-1.el9.*';; esac");
         shell.stub("rpm", "case $* in *extras) echo 29.5.0-1.el9;; *) echo 28.5.2-1.el9;; esac");
 
         for (Command command : List.of(

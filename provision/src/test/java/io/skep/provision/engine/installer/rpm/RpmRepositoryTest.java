@@ -2,7 +2,6 @@ package io.skep.provision.engine.installer.rpm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +68,8 @@ class RpmRepositoryTest {
     }
 
     private String run() throws IOException, InterruptedException {
-        String script = new RpmRepository("https://download.docker.com/linux/centos", "stable", TRUSTED_FINGERPRINT, Optional.empty())
+        String script = new RpmRepository(
+                        "https://download.docker.com/linux/centos", "stable", TRUSTED_FINGERPRINT, Optional.empty())
                 .script(ROCKY)
                 .replace("file:///etc", "file:///there")
                 .replace("/etc/", root + "/etc/");
