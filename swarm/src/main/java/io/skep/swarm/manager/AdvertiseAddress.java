@@ -56,7 +56,8 @@ public final class AdvertiseAddress {
         // The address that skep connects to answers, even if it is translated on the way.
         Optional<String> awaited = outputs.internalAddress()
                 .filter(address -> isIpAddress(address) && !outputs.address().equals(Optional.of(address)));
-        if (awaited.isEmpty()) {
+        // Whoever states the private address of a machine from elsewhere may mean a translated one.
+        if (awaited.isEmpty() || outputs.isMadeElsewhere()) {
             return;
         }
         Backoff backoff = context.backoff(INTERFACE_TIMEOUT, Duration.ofSeconds(2));

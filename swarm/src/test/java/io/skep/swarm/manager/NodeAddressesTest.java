@@ -127,7 +127,18 @@ class NodeAddressesTest {
                 .isEqualTo("10.9.0.4");
     }
 
+    @Test
+    void advertises_the_private_address_that_is_stated_for_a_providers_machine() throws Exception {
+        FakeSwarmContext context = withPrivateInterfaceAfter(Integer.MAX_VALUE, "provider");
+
+        assertThat(NodeAddresses.of(context, A, Entries.NONE).advertise()).isEqualTo("10.9.0.4");
+    }
+
     private static FakeSwarmContext withPrivateInterfaceAfter(int pauses) {
+        return withPrivateInterfaceAfter(pauses, "hetzner");
+    }
+
+    private static FakeSwarmContext withPrivateInterfaceAfter(int pauses, String driver) {
         FakeEngine engine = new FakeEngine("a", "198.51.100.7");
         engine.answers(
                 Command.readOnly("ip", "-o", "addr", "show"),
@@ -137,7 +148,9 @@ class NodeAddressesTest {
 
             @Override
             public Entries outputs(Address address) {
-                return super.outputs(address).with("private_address", Values.text("10.9.0.4"));
+                return super.outputs(address)
+                        .with("driver", Values.text(driver))
+                        .with("private_address", Values.text("10.9.0.4"));
             }
 
             @Override
