@@ -62,15 +62,7 @@ host "worker" {
 
 swarm {}
 
-# Google's networks have an MTU of 1460, and overlay networks assume 1500.
-network "front" {
-  mtu = 1460
-}
-
-network "mesh" {
-  ingress = true
-  mtu     = 1460
-}
+network "front" {}
 
 service "web" {
   image    = "nginx:1.27"

@@ -38,15 +38,7 @@ host "worker" {
 
 swarm {}
 
-# Private networks at Hetzner have an MTU of 1450.
-network "mesh" {
-  ingress = true
-  mtu     = 1450
-}
-
-network "front" {
-  mtu = 1450
-}
+network "front" {}
 
 service "web" {
   image    = "nginx:1.29"

@@ -11,7 +11,6 @@ import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.LiveRestoreWarning;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
@@ -99,7 +98,6 @@ public final class ProvisionTypes {
                 new MembersKeepStorage(),
                 new VersionWarnings(),
                 new LiveRestoreWarning(),
-                new CloudMtuWarning(),
                 new ClosedPortWarning(),
                 new SettingsCheck(),
                 new ResticCheck(),

@@ -14,13 +14,8 @@ import java.util.TreeSet;
  * Evaluates host inspections and returns findings. Performs no I/O.
  *
  * @param configuredRanges the address pools and subnets configured for overlay networks
- * @param usesDefaultPool whether overlay networks also use Swarm's default address pool; an overlap with that pool is only a
- *     warning
  */
-public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool) {
-
-    /** The engine's default address pool for overlay networks. */
-    private static final String DEFAULT_POOL = "10.0.0.0/8";
+public record HostChecks(List<String> configuredRanges) {
 
     private static final Duration ERROR_SKEW = Duration.ofMinutes(30);
     private static final Duration WARNING_SKEW = Duration.ofSeconds(5);
@@ -36,7 +31,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
     public static HostChecks of(List<String> pools, List<String> subnets) {
         List<String> configuredRanges = new ArrayList<>(pools);
         configuredRanges.addAll(subnets);
-        return new HostChecks(List.copyOf(configuredRanges), pools.isEmpty());
+        return new HostChecks(List.copyOf(configuredRanges));
     }
 
     /** Returns the problems that prevent a host from running in a swarm. */
@@ -45,7 +40,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
         if (inspection.clockSkew().abs().compareTo(ERROR_SKEW) > 0) {
             findings.add(skewFinding(true, host, inspection));
         }
-        findOverlap(inspection, configuredRanges).ifPresent(message -> findings.add(poolFinding(true, host, message)));
+        findOverlap(inspection, configuredRanges).ifPresent(message -> findings.add(poolFinding(host, message)));
         return findings;
     }
 
@@ -56,10 +51,6 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
         if (inspection.clockSkew().abs().compareTo(WARNING_SKEW) > 0
                 && inspection.clockSkew().abs().compareTo(ERROR_SKEW) <= 0) {
             findings.add(skewFinding(false, host, inspection));
-        }
-        if (usesDefaultPool) {
-            findOverlap(inspection, List.of(DEFAULT_POOL))
-                    .ifPresent(message -> findings.add(poolFinding(false, host, message)));
         }
         if (inspection.swarmState().equals("error")
                 || inspection.swarmState().equals("locked")
@@ -104,13 +95,9 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
     public List<Problem> compareHosts(SortedMap<String, HostInspection> inspections) {
         List<Problem> findings = new ArrayList<>();
         TreeSet<String> engineVersions = new TreeSet<>();
-        TreeSet<Integer> mtus = new TreeSet<>();
         for (Map.Entry<String, HostInspection> entry : inspections.entrySet()) {
             if (!entry.getValue().engineVersion().isEmpty()) {
                 engineVersions.add(entry.getValue().engineVersion());
-            }
-            if (entry.getValue().mtu() > 0) {
-                mtus.add(entry.getValue().mtu());
             }
         }
         if (engineVersions.size() > 1) {
@@ -119,14 +106,6 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                     "",
                     "the engines run different versions: " + String.join(", ", engineVersions),
                     "Set the same version in all engine blocks and run `skep apply`"));
-        }
-        if (mtus.size() > 1) {
-            findings.add(Problem.warning(
-                    "mtu",
-                    "",
-                    "the hosts' interfaces have different MTUs: " + mtus,
-                    "Large packets between the hosts are dropped. Set mtu = " + mtus.first()
-                            + " on overlay networks, or use the same MTU on all hosts"));
         }
         return findings;
     }
@@ -156,9 +135,8 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                 CLOCK_REMEDY);
     }
 
-    private static Problem poolFinding(boolean fatal, String host, String message) {
-        return Problem.of(
-                fatal,
+    private static Problem poolFinding(String host, String message) {
+        return Problem.error(
                 "pools",
                 host,
                 message,

@@ -6,11 +6,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.TopologyFacts;
-import io.skep.provision.problem.Problem;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,7 +18,6 @@ import java.util.TreeMap;
  */
 public record HostRequirements(SortedMap<Address, Resource> resources) {
 
-    private static final long DEFAULT_MTU = 1500;
     private static final int MANAGEMENT_PORT = 2377;
 
     /** Returns the ports that must be open between nodes. */
@@ -56,41 +51,6 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     private static boolean isDataPathPort(SwarmPort port) {
         return port.protocol().equals("udp") && port.number() != 7946;
-    }
-
-    /**
-     * Returns a warning if an overlay network, including the default ingress network, has a larger MTU than a node's
-     * interface. The engine subtracts the VXLAN overhead from a network's MTU itself.
-     */
-    public Optional<Problem> checkOverlayMtu(SortedMap<String, HostInspection> nodes) {
-        Optional<Map.Entry<String, HostInspection>> smallest = nodes.entrySet().stream()
-                .filter(node -> node.getValue().mtu() > 0)
-                .min(Comparator.comparingInt(node -> node.getValue().mtu()));
-        if (smallest.isEmpty()) {
-            return Optional.empty();
-        }
-        int mtu = smallest.get().getValue().mtu();
-        SortedMap<Address, TopologyFacts.Network> overlays = overlays();
-        List<String> tooLarge = new ArrayList<>();
-        overlays.forEach((address, network) -> {
-            if (network.mtu().known().orElse(DEFAULT_MTU) > mtu) {
-                tooLarge.add(address.toString());
-            }
-        });
-        boolean defaultIngress = DEFAULT_MTU > mtu
-                && overlays.values().stream()
-                        .noneMatch(network -> network.ingress().mayBe(true));
-        if (defaultIngress) {
-            tooLarge.add("the default ingress network");
-        }
-        return tooLarge.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Problem.warning(
-                        "mtu",
-                        smallest.get().getKey(),
-                        "the host's MTU of " + mtu + " is too small for " + String.join(", ", tooLarge),
-                        "Large packets between nodes may be dropped. Set mtu = " + mtu + " on each overlay network"
-                                + (defaultIngress ? ", and add a network with ingress = true and that mtu" : "")));
     }
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */

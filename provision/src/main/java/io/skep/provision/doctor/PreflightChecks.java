@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Evaluates the inspected hosts before a plan is applied. Only problems that are certain to break this plan are errors;
@@ -67,20 +66,6 @@ record PreflightChecks(
         }
         List<Problem> findings = new ArrayList<>();
         findReferenceHost().ifPresent(reference -> findings.addAll(checkClocks(reference)));
-        TreeMap<String, HostInspection> inspections = new TreeMap<>();
-        for (Map.Entry<Address, CheckedHost> entry : checkedHosts.entrySet()) {
-            inspections.put(entry.getValue().name(), entry.getValue().inspection());
-        }
-        TreeMap<String, HostInspection> nodes = new TreeMap<>();
-        checkedHosts.forEach((host, checked) -> {
-            if (hosts.joining().contains(host) || hosts.members().contains(host)) {
-                nodes.put(checked.name(), checked.inspection());
-            }
-        });
-        requirements.checkOverlayMtu(nodes).ifPresent(findings::add);
-        requirements.checks().compareHosts(inspections).stream()
-                .filter(finding -> finding.check().equals("mtu"))
-                .forEach(findings::add);
         return findings;
     }
 

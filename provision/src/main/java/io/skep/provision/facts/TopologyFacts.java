@@ -74,7 +74,6 @@ public final class TopologyFacts {
     /** The spec of a network or a config network. */
     public record Network(
             @Default("overlay") MaybeKnown<String> driver,
-            MaybeKnown<Long> mtu,
 
             MaybeKnown<Boolean> ingress,
             MaybeKnown<Boolean> encrypted,

@@ -165,7 +165,7 @@ public record Problem(
         return switch (check) {
             case "disk" -> EngineWarnings.HOST_DISK_LOW;
             case "clock" -> EngineWarnings.HOST_CLOCK_SKEW;
-            case "kernel", "mtu", "pools", "dns" -> EngineWarnings.HOST_NETWORK_PROBLEM;
+            case "kernel", "dns" -> EngineWarnings.HOST_NETWORK_PROBLEM;
             case "apparmor" -> EngineWarnings.APPARMOR_NOT_APPLIED;
             default -> EngineWarnings.PREFLIGHT_INCONCLUSIVE;
         };

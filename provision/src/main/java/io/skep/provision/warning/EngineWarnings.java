@@ -70,15 +70,6 @@ public final class EngineWarnings {
                             + " it is up.")
             .outsidePlans();
 
-    public static final WarningType OVERLAY_MTU_TOO_LARGE = WarningType.hazard(
-            Risk.OUTAGE,
-            "overlay-mtu-too-large",
-            "Overlays may drop large packets",
-            "Google Cloud's networks have an MTU of 1460 by default, and Hetzner's private networks have 1450."
-                    + " Overlay networks assume 1500. Small requests between nodes work, but large ones hang.",
-            "Set `mtu` to the MTU of the hosts' network on each overlay network and on a network with"
-                    + " `ingress = true`.");
-
     public static final WarningType IMAGES_OUTSIDE_DATA_ROOT = WarningType.notice(
             "images-outside-data-root",
             "data_root may not hold the images",
@@ -152,7 +143,7 @@ public final class EngineWarnings {
                     "host-network-problem",
                     "Host's network may not work",
                     "The preflight checks found something that can break the swarm's networks or image pulls: a"
-                            + " missing kernel module, an MTU that is too small, a route that overlaps the address pool, or"
+                            + " missing kernel module, or"
                             + " a registry that the host cannot resolve.",
                     "Fix the host or the topology as the warning says. `skep doctor` repeats the checks.")
             .outsidePlans();

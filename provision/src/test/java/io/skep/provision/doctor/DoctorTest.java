@@ -2,11 +2,7 @@ package io.skep.provision.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.CommandResult;
-import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHost;
 import io.skep.provision.problem.Problem;
 import java.time.Duration;
@@ -14,7 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,24 +31,6 @@ class DoctorTest {
             """;
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_500L);
     private static final HostChecks CHECKS = HostChecks.of(List.of("10.20.0.0/16"), List.of());
-
-    @Test
-    void overlays_and_ingress_must_fit_even_if_all_hosts_have_the_same_mtu() throws Exception {
-        HostInspection google = inspect(HEALTHY.replace("1500", "1460"));
-        TreeMap<String, HostInspection> nodes = new TreeMap<>(Map.of("a", google, "b", google));
-        TreeMap<Address, Resource> networks = new TreeMap<>();
-        Address front = Address.of("network", "front");
-        networks.put(front, new Resource(front, Entries.NONE, new TreeSet<>(), ""));
-
-        Problem finding = new HostRequirements(networks).checkOverlayMtu(nodes).orElseThrow();
-
-        assertThat(finding.message()).endsWith("network.front, the default ingress network");
-        assertThat(finding.remedy()).contains("mtu = 1460");
-
-        Entries fitting = Entries.NONE.with("mtu", Values.number(1460)).with("ingress", Values.bool(true));
-        networks.put(front, new Resource(front, fitting, new TreeSet<>(), ""));
-        assertThat(new HostRequirements(networks).checkOverlayMtu(nodes)).isEmpty();
-    }
 
     @Test
     void a_healthy_host_has_no_findings() throws Exception {
@@ -95,15 +72,14 @@ class DoctorTest {
     }
 
     @Test
-    void milder_problems_and_an_overlap_with_the_default_pool_are_warnings() throws Exception {
-        HostInspection inspection = inspect(HEALTHY.replace("disk 20971520", "disk 1000000")
-                .replace("clock 1700000000", "clock 1699999940")
-                .replace("10.9.0.0/24", "10.20.4.0/24"));
+    void milder_problems_are_warnings() throws Exception {
+        HostInspection inspection = inspect(
+                HEALTHY.replace("disk 20971520", "disk 1000000").replace("clock 1700000000", "clock 1699999940"));
 
         assertThat(HostChecks.of(List.of(), List.of()).of("a", inspection))
                 .noneMatch(Problem::isError)
                 .extracting(Problem::check)
-                .containsExactly("disk", "clock", "pools");
+                .containsExactly("disk", "clock");
     }
 
     @Test
@@ -129,18 +105,14 @@ class DoctorTest {
     }
 
     @Test
-    void checks_the_default_pool_unless_a_pool_is_configured() throws Exception {
+    void checks_only_the_ranges_that_the_topology_states() throws Exception {
         HostInspection inspection = inspect(HEALTHY);
 
         assertThat(HostChecks.of(List.of(), List.of("10.20.4.0/24")).of("a", inspection))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.isError()).isFalse();
-                    assertThat(finding.message()).contains("10.9.0.0/24 overlaps 10.0.0.0/8");
-                });
+                .isEmpty();
         assertThat(HostChecks.of(List.of(), List.of("10.9.0.0/16")).of("a", inspection))
                 .extracting(Problem::isError)
-                .containsExactly(true, false);
+                .containsExactly(true);
         assertThat(HostChecks.of(List.of("10.20.0.0/16"), List.of("10.30.0.0/24"))
                         .of("a", inspection))
                 .isEmpty();
@@ -157,14 +129,11 @@ class DoctorTest {
     }
 
     @Test
-    void reports_engine_version_and_mtu_differences_between_hosts() throws Exception {
-        TreeMap<String, HostInspection> inspections = new TreeMap<>(Map.of(
-                "a",
-                inspect(HEALTHY),
-                "b",
-                inspect(HEALTHY.replace("28.5.2", "20.10.24").replace("1500", "1400"))));
+    void reports_engine_version_differences_between_hosts() throws Exception {
+        TreeMap<String, HostInspection> inspections =
+                new TreeMap<>(Map.of("a", inspect(HEALTHY), "b", inspect(HEALTHY.replace("28.5.2", "20.10.24"))));
 
-        assertThat(CHECKS.compareHosts(inspections)).extracting(Problem::check).containsExactly("engine", "mtu");
+        assertThat(CHECKS.compareHosts(inspections)).extracting(Problem::check).containsExactly("engine");
     }
 
     @Test

@@ -103,8 +103,7 @@ class HostPreflightTest {
         addHost(
                 "a",
                 "10.9.0.1",
-                HEALTHY.replace("1700000000", "1700007200").replace("20971520", "1500000")
-                        + "route 10.0.0.0/24 dev eth1 proto kernel\n");
+                HEALTHY.replace("1700000000", "1700007200").replace("20971520", "1500000") + "missing vxlan\n");
         planJoin("a", "manager");
 
         runPreflight();

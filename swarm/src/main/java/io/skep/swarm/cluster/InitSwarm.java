@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
-import io.skep.plans.remote.Command;
-import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,15 +17,19 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.network.BuiltInNetworks;
+import io.skep.swarm.network.OverlayMtu;
+import io.skep.swarm.network.host.HostNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Initializes the swarm on its first manager and labels it as owned by this state.
  *
  * @param host the host to initialize the swarm on
- * @param spec the spec of the swarm
+ * @param spec the spec of the swarm, with what {@link NewSwarmNetwork} adds
  * @param nodeSpec the addresses from the first manager's spec, if it sets any
  */
 public record InitSwarm(
@@ -37,7 +39,6 @@ public record InitSwarm(
         @JsonProperty("node") Entries nodeSpec) implements ClusterStep.OnHost, Step.Harmless {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
-    private static final Command SHOW_ROUTES = Command.readOnly("ip", "-4", "route", "show");
 
     @Override
     public String title() {
@@ -49,11 +50,7 @@ public record InitSwarm(
         EngineApi engine = HostEngines.api(context, host);
         Membership before = Membership.of(engine);
         if (before.isInactive()) {
-            Entries desired = context.resolve(spec);
-            NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
-            checkRoutes(context, SwarmSpec.of(desired).defaultAddrPool().require());
-            engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
-            context.progress("The swarm advertises " + addresses.advertise());
+            initialize(context, engine);
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
             throw new RemoteException(Autolock.lockedMessage(host), false).advising(Autolock.UNLOCK_STEPS);
         } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
@@ -73,7 +70,25 @@ public record InitSwarm(
         if (foreignReason.isPresent()) {
             throw alreadyInSwarmError(context, membership, "is already in a swarm, and " + foreignReason.get());
         }
+        Optional<Integer> mtu = OverlayMtu.recordedIn(membership.cluster().labels());
+        if (mtu.isPresent()) {
+            context.progress("note: overlay networks get the MTU of the link between the nodes, " + mtu.get());
+            BuiltInNetworks.fitIngress(context, engine, mtu.get());
+        }
         return Cluster.outputs(membership, host);
+    }
+
+    private void initialize(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
+        NewSwarmNetwork network = NewSwarmNetwork.read(context, host, desired);
+        checkRoutes(network.first(), SwarmSpec.of(desired).defaultAddrPool().require());
+        ObjectNode request =
+                SwarmDocument.initRequest(network.withFreePool(context, desired), addresses, context.ownership());
+        OverlayMtu.record(request.withObjectProperty("Spec"), network.mtu(addresses.overlayAddress()));
+        BuiltInNetworks.fitGatewayBridge(context, engine, network.first());
+        engine.post(ApiPath.to("/swarm/init"), request);
+        context.progress("The swarm advertises " + addresses.advertise());
     }
 
     private RemoteException alreadyInSwarmError(ApplyContext context, Membership membership, String reason)
@@ -83,20 +98,17 @@ public record InitSwarm(
     }
 
     /** Fails if an address pool overlaps one of the host's routes. The pools cannot be changed after initialization. */
-    private void checkRoutes(ApplyContext context, List<String> pools) throws RemoteException, InterruptedException {
-        if (pools.isEmpty()) {
-            return;
-        }
-        CommandResult routes = context.connectReadOnly(host).query(SHOW_ROUTES);
-        for (String line : routes.stdout().lines().toList()) {
-            String destination = line.strip().split("\\s+", 2)[0];
-            Optional<Cidr> route = Cidr.parseIpv4(destination);
+    private void checkRoutes(HostNetwork network, List<String> pools) throws RemoteException {
+        for (HostNetwork.Route route : network.routes()) {
             for (String pool : pools) {
-                if (route.isPresent()
-                        && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
+                if (route.isInMainTable()
+                        && !route.isDefault()
+                        && Cidr.parseIpv4(pool)
+                                .filter(route.destination()::overlaps)
+                                .isPresent()) {
                     throw new RemoteException(
                             host.label() + ": default_addr_pool " + pool
-                                    + " overlaps the host's route to " + destination + " (" + line.strip()
+                                    + " overlaps the host's route to " + route.destination() + " (" + route.line()
                                     + "). Nodes would no longer reach that network, and the pool cannot"
                                     + " be changed after the swarm is initialized. Choose another pool",
                             false);

@@ -332,7 +332,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         steps.add(new InitSwarm(
                 address,
                 firstHost,
-                after,
+                NewSwarmNetwork.withSurroundings(after, firstHost, context),
                 NodeAddresses.addressAttributes(context.spec(firstHost.node()).orElse(Entries.NONE))));
         if (retainedHost.isPresent()) {
             // The interrupted run may have initialized it with different settings.

@@ -2,6 +2,7 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.network.BuiltInNetworks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -247,7 +248,9 @@ public final class FakeMember {
         synchronized Optional<FakeResponse> handle(
                 String method, String path, Map<String, String> query, JsonNode body) {
             if (method.equals("POST")) {
-                return body.path("ConfigOnly").asBoolean(false) ? Optional.of(create(body)) : Optional.empty();
+                boolean isLocal = body.path("ConfigOnly").asBoolean(false)
+                        || body.path("Name").asString("").equals(BuiltInNetworks.GATEWAY_BRIDGE);
+                return isLocal ? Optional.of(create(body)) : Optional.empty();
             }
             boolean local = query.getOrDefault("scope", "").equals("local");
             if (!path.startsWith(PATH_PREFIX)) {
@@ -280,7 +283,9 @@ public final class FakeMember {
             network.remove("CheckDuplicate");
             // Docker Engine 29 reports only the pools that it has allocated.
             network.withObjectProperty("IPAM").putNull("Config");
-            network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
+            network.put("Id", "local-" + name)
+                    .put("Scope", "local")
+                    .put("Driver", body.path("Driver").asString("null"));
             byName.put(name, network);
             changeListener.run();
             return FakeResponse.created(EngineJson.object().put("Id", "local-" + name));

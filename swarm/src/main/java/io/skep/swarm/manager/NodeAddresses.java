@@ -56,6 +56,11 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 dataPath.isEmpty() ? dataPath : Optional.of(hostAddresses.resolve(DATA_PATH, dataPath.get())));
     }
 
+    /** Returns the address that carries overlay traffic. */
+    public String overlayAddress() {
+        return dataPath.orElse(advertise);
+    }
+
     /** Returns only the address attributes of a node's spec. */
     public static Entries addressAttributes(Entries nodeSpec) {
         return Entries.NONE

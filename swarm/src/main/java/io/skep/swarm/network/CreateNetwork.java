@@ -60,6 +60,11 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
             if (SwarmNetwork.named(manager, dockerName()).isPresent()) {
                 request.put("Name", suffixedName(request));
             }
+            if (NetworkSpec.of(desired).leavesMtuOpen()) {
+                int mtu = OverlayMtu.forNewNetwork(context);
+                OverlayMtu.limit(request, mtu);
+                OverlayMtu.record(request, mtu);
+            }
             manager.post(ApiPath.to("/networks/create"), request);
             existing = Networks.find(manager, context, address, stored);
         }

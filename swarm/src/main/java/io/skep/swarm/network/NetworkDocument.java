@@ -10,7 +10,6 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -86,9 +85,7 @@ final class NetworkDocument {
                 .bool("ingress", network.path("Ingress"))
                 .put(ENCRYPTED, Values.bool(network.path("Options").has(ENCRYPTED)))
                 .map("options", userOptions.remove(EXCLUDED_OPTIONS));
-        Optional.of(network.path("Options").path(NetworkValidator.MTU_OPTION).asString(""))
-                .filter(mtu -> mtu.matches("\\d{1,9}"))
-                .ifPresent(mtu -> observed.put("mtu", Values.number(Integer.parseInt(mtu))));
+        new SwarmNetwork(network).mtu().ifPresent(mtu -> observed.put("mtu", Values.number(mtu)));
 
         return observed.entries();
     }

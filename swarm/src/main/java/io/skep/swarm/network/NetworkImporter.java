@@ -52,6 +52,11 @@ public final class NetworkImporter {
         if (network.labels().has(StackNames.NAMESPACE_LABEL) && isAllocated(body, cluster)) {
             body = body.with("subnet", Value.NOTHING);
         }
+        if (OverlayMtu.recordedIn(network.labels()).isPresent()) {
+            // No topology stated this MTU, and a stack or a block that does not state it must be able to take the
+            // network over.
+            body = body.with("mtu", Value.NOTHING);
+        }
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
                 settings(network.json()),
                 settings(NetworkDocument.createRequest(address, observed, new Ownership("", ""))),

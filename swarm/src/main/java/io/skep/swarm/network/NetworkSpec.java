@@ -57,7 +57,11 @@ public record NetworkSpec(
                             .replacing(),
                     replacingWithDefault("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver."),
                     replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the network driver."),
-                    optional("mtu", new Type.Number(true), "The MTU in bytes.").replacing(),
+                    optional(
+                                    "mtu",
+                                    new Type.Number(true),
+                                    "The MTU in bytes. Default for an overlay: that of the link between the nodes, up to 1500.")
+                            .replacing(),
                     flag("attachable", "Whether standalone containers can attach to the network."),
                     flag("internal", "Whether to restrict external access to the network."),
                     flag("encrypted", "Whether traffic between nodes is encrypted."),
@@ -89,6 +93,14 @@ public record NetworkSpec(
     /** Returns whether the driver is known to be {@code overlay}. */
     boolean isKnownOverlay() {
         return driver.is("overlay");
+    }
+
+    /** Returns whether this is an overlay network whose MTU is left to skep. */
+    boolean leavesMtuOpen() {
+        return isKnownOverlay()
+                && !usesConfigFrom()
+                && !mtu.isSet()
+                && !options.known().containsKey(NetworkValidator.MTU_OPTION);
     }
 
     /** Returns whether {@code config_from} is set, even if its value is not known yet. */

@@ -4,12 +4,15 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The subnets of a network as far as they are known at plan time.
@@ -44,6 +47,15 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
         }
 
         return Optional.of(new PlannedSubnets(explicit, AddressPool.subnets(pools), usableAddresses));
+    }
+
+    /** Returns the subnets that the topology states for networks of any driver, except unknown and sensitive ones. */
+    public static List<String> stated(PlanContext context) {
+        return Stream.of(Kinds.NETWORK, ConfigNetworkType.KIND)
+                .flatMap(kind -> context.desiredAddresses(kind).stream())
+                .flatMap(network -> AddressPool.of(context.spec(network).orElse(Entries.NONE)).stream())
+                .flatMap(pool -> pool.rawSubnet() instanceof Value.Text(String text) ? Stream.of(text) : Stream.empty())
+                .toList();
     }
 
     /** Returns the subnets among a network's attributes. */

@@ -6,8 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectStep;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 
 /** Recreates the default ingress network after a custom ingress network has been removed. */
@@ -25,13 +23,7 @@ public record RestoreIngress(Address address) implements ObjectStep, Step.Harmle
         }
         return Managers.execute(context, manager -> {
             if (SwarmNetwork.ingress(manager).isEmpty()) {
-                // The same network as the engine creates when it initializes a swarm.
-                manager.post(
-                        ApiPath.to("/networks/create"),
-                        EngineJson.object()
-                                .put("Name", "ingress")
-                                .put("Driver", "overlay")
-                                .put("Ingress", true));
+                BuiltInNetworks.createIngress(manager, OverlayMtu.forNewNetwork(context));
             }
             return Entries.NONE;
         });

@@ -125,6 +125,14 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                 .toList();
     }
 
+    boolean isOverlay() {
+        return isSwarmScoped() && json.path("Driver").asString("").equals("overlay");
+    }
+
+    Optional<Integer> mtu() {
+        return OverlayMtu.parse(json.path("Options").path(NetworkValidator.MTU_OPTION));
+    }
+
     public boolean isIngress() {
         return json.path("Ingress").asBoolean(false);
     }

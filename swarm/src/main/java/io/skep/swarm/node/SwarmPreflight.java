@@ -67,6 +67,7 @@ public final class SwarmPreflight {
     public static List<Diagnostic> check(Plan plan, ReadContext context) throws InterruptedException {
         SwarmPreflight preflight = new SwarmPreflight(plan, context);
         List<Diagnostic> diagnostics = new ArrayList<>(preflight.checkJoinAddresses());
+        diagnostics.addAll(JoiningHostNetworks.check(plan, context));
         diagnostics.addAll(preflight.checkDrains());
         return diagnostics;
     }

@@ -175,6 +175,22 @@ public final class ClusterWarnings {
                     + " addresses to another network first, and then rejects this one.",
             "Use a subnet outside the pool, or omit the subnet.");
 
+    public static final WarningType OVERLAY_MTU_TOO_LARGE = WarningType.hazard(
+                    Risk.OUTAGE,
+                    "overlay-mtu-too-large",
+                    "Overlays may drop large packets",
+                    "A host joins a swarm whose overlay networks have a larger MTU than its link to the other nodes. Small requests between nodes work, but large ones hang. New networks get an MTU that fits, but skep replaces no network unasked.",
+                    "Set `mtu` to the host's MTU on each of the networks, which replaces them. The ingress network takes a `network` block with `ingress = true`.")
+            .outsidePlans();
+
+    public static final WarningType OVERLAY_OVERLAPS_HOST = WarningType.hazard(
+                    Risk.OUTAGE,
+                    "overlay-overlaps-host",
+                    "Overlay overlaps a host's network",
+                    "A host joins a swarm that has given an overlay network addresses which the host uses, or that soon will. Tasks on that network cannot reach the machines that have those addresses. A swarm's address pool cannot be changed.",
+                    "Set a `subnet` that no host uses on each of the networks, which replaces them, and on new networks. The ingress network takes a `network` block with `ingress = true`.")
+            .outsidePlans();
+
     public static final WarningType SUBNET_NEARLY_FULL = WarningType.notice(
             "subnet-nearly-full",
             "Subnet nearly full",

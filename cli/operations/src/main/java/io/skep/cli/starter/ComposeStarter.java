@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Writes a topology for a Compose project, or adds the project to one. Overwrites no file, and contacts no host. */
 public record ComposeStarter(Path directory, Map<String, String> environment) {
@@ -33,7 +32,7 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
     /** Writes a first topology, or nothing if it fails with {@link UserError}. */
     public StarterReport write(String file, List<String> composeFiles, List<String> sites, List<StarterHost> hosts) {
         StarterHost proxyHost = hosts.getFirst();
-        AdaptedStack stack = adapt(composeFiles, sites, proxyHost.mtu());
+        AdaptedStack stack = adapt(composeFiles, sites);
         StarterTopology topology = new StarterTopology(stack, hosts);
         writeNew(file, topology.text());
 
@@ -61,7 +60,7 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
     public Optional<StarterReport> add(
             Optional<String> requestedFile, List<String> composeFiles, List<String> sites, List<BlockType> types) {
         return ExistingTopology.in(directory, types).map(existing -> {
-            AdaptedStack stack = adapt(composeFiles, sites, existing.mtu());
+            AdaptedStack stack = adapt(composeFiles, sites);
             return add(existing, stack, requestedFile.orElse(stack.name() + ".hcl"));
         });
     }
@@ -107,12 +106,11 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         return new StarterReport(file, contents, stack.notes(), tasks);
     }
 
-    private AdaptedStack adapt(List<String> composeFiles, List<String> sites, OptionalInt mtu) {
+    private AdaptedStack adapt(List<String> composeFiles, List<String> sites) {
         return StackAdapter.adapt(
                 new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()),
                 composeFiles,
-                sites.stream().map(SiteRequest::parse).toList(),
-                mtu);
+                sites.stream().map(SiteRequest::parse).toList());
     }
 
     private void writeNew(String file, String text) {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,16 +70,6 @@ final class ExistingTopology {
     Optional<Block> proxy() {
         return blocks("module").stream()
                 .filter(module -> written(module, "source").equals("\"skep/caddy\""))
-                .findFirst();
-    }
-
-    /** Returns the MTU of the ingress network, if it is a number. */
-    OptionalInt mtu() {
-        return blocks("network").stream()
-                .filter(network -> written(network, "ingress").equals("true"))
-                .map(network -> written(network, "mtu"))
-                .filter(text -> text.matches("\\d{1,5}"))
-                .mapToInt(Integer::parseInt)
                 .findFirst();
     }
 

@@ -3,25 +3,22 @@ package io.skep.cli.starter;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The drivers whose hosts {@code skep init} can describe without further questions. */
 enum StarterDriver {
-    AWS("region = \"eu-central-1\"", OptionalInt.empty()),
-    DIGITALOCEAN("region = \"fra1\"", OptionalInt.empty()),
-    GOOGLE("zone = \"europe-west1-b\"", OptionalInt.of(1460)),
-    HETZNER("location = \"fsn1\"", OptionalInt.of(1450)),
-    LAB("", OptionalInt.empty()),
-    SIMULATED("", OptionalInt.empty());
+    AWS("region = \"eu-central-1\""),
+    DIGITALOCEAN("region = \"fra1\""),
+    GOOGLE("zone = \"europe-west1-b\""),
+    HETZNER("location = \"fsn1\""),
+    LAB(""),
+    SIMULATED("");
 
     private final String location;
-    private final OptionalInt mtu;
 
-    StarterDriver(String location, OptionalInt mtu) {
+    StarterDriver(String location) {
         this.location = location;
-        this.mtu = mtu;
     }
 
     static StarterDriver named(String name) {
@@ -43,11 +40,6 @@ enum StarterDriver {
 
     boolean isCloud() {
         return !location.isEmpty();
-    }
-
-    /** Returns the MTU of the private network, if it is below the usual. */
-    OptionalInt mtu() {
-        return mtu;
     }
 
     /** Returns the unformatted block for a host that serves these ports. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -72,10 +71,6 @@ public final class StarterHost {
 
     boolean isInCloud() {
         return driver.filter(StarterDriver::isCloud).isPresent();
-    }
-
-    OptionalInt mtu() {
-        return driver.map(StarterDriver::mtu).orElse(OptionalInt.empty());
     }
 
     String driverBlock(List<String> openPorts) {

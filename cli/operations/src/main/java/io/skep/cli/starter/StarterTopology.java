@@ -58,11 +58,6 @@ final class StarterTopology {
         blocks.add("# A firewall admits SSH, the swarm's own traffic and the ports that it lists.\n"
                 + host(hosts.getFirst()));
         hosts.stream().skip(1).map(this::host).forEach(blocks::add);
-        hosts.getFirst()
-                .mtu()
-                .ifPresent(mtu ->
-                        blocks.add("# The cloud's network has this MTU.\nnetwork \"mesh\" {\ningress = true\nmtu = "
-                                + mtu + "\n}\n"));
         blocks.add(stack());
         if (!stack.sites().isEmpty()) {
             blocks.add(proxy());
@@ -136,7 +131,6 @@ final class StarterTopology {
                             body.append(HclLiterals.string(source) + " = " + HclLiterals.string(place) + "\n"));
             body.append("}\n");
         }
-        adaptation.mtu().ifPresent(mtu -> body.append("mtu = " + mtu + "\n"));
         return "# Each plan gives the file's mounts, ports and builds their equivalents in a swarm, and hides its passwords.\n"
                 + (body.isEmpty() ? "adapt {}\n" : "adapt {\n" + body + "}\n");
     }

@@ -13,6 +13,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.FormerMember;
@@ -25,6 +26,10 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.manager.SwarmOutputs;
+import io.skep.swarm.network.BuiltInNetworks;
+import io.skep.swarm.network.NetworkFit;
+import io.skep.swarm.network.OverlayMtu;
+import io.skep.swarm.network.host.HostNetwork;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,6 +123,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         String availability = NodeSpec.of(context.resolve(spec)).availability().get();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
+        fitNetworks(context, engine, parameters.swarm(), addresses.overlayAddress());
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));
         } catch (EngineError e) {
@@ -126,6 +132,19 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             if (!e.engineMessage().contains("continue in the background")) {
                 throw e;
             }
+        }
+    }
+
+    /** Fits what is yet to be created to the host, and warns of the networks that exist and do not fit. */
+    private void fitNetworks(ApplyContext context, EngineApi engine, SwarmView swarm, String overlayAddress)
+            throws RemoteException, InterruptedException {
+        HostNetwork network = HostNetwork.read(context, host());
+        BuiltInNetworks.fitGatewayBridge(context, engine, network);
+        OverlayMtu.lowerTo(context, swarm, network.mtuAt(overlayAddress));
+        if (NetworkFit.isInDoubt(swarm, network, overlayAddress)) {
+            Managers.execute(context, manager -> NetworkFit.read(manager, swarm))
+                    .check(engine, network, overlayAddress)
+                    .forEach(misfit -> context.progress("warning: " + misfit.description() + ". " + misfit.repair()));
         }
     }
 
@@ -189,7 +208,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
      * What a host needs to join the swarm: a join token whose CA digest has been verified, and the managers' addresses. The
      * token is fetched just before it is used. It is never stored, and {@code toString} does not reveal it.
      */
-    private record JoinParameters(String token, List<String> managers) {
+    private record JoinParameters(String token, List<String> managers, SwarmView swarm) {
         private static final Pattern TOKEN = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
 
         JoinParameters {
@@ -204,7 +223,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
 
         private static JoinParameters readFrom(EngineApi manager, ApplyContext context, boolean asManager)
                 throws RemoteException, InterruptedException {
-            Matcher token = TOKEN.matcher(manager.swarm().joinToken(asManager));
+            SwarmView swarm = manager.swarm();
+            Matcher token = TOKEN.matcher(swarm.joinToken(asManager));
             if (!token.matches()) {
                 throw new RemoteException(manager.host() + ": the manager returned an invalid join token", false);
             }
@@ -214,7 +234,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                     manager.managerNodes().stream()
                             .filter(NodeView::isReachable)
                             .map(NodeView::raftAddress)
-                            .toList());
+                            .toList(),
+                    swarm);
         }
 
         private static void verifyCa(EngineApi manager, ApplyContext context, String digest)

@@ -8,7 +8,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The {@code adapt} block of a stack: the decisions that do not follow from its Compose files.
@@ -16,7 +15,7 @@ import java.util.Optional;
  * @param proxied ports as {@code SERVICE:PORT}
  * @param directories a volume's key or a path on a host, by the local path that it stands for
  */
-public record Adaptation(List<String> proxied, Map<String, String> directories, Optional<Integer> mtu) {
+public record Adaptation(List<String> proxied, Map<String, String> directories) {
     public static final Schema SCHEMA = Schema.of(
                     Attribute.defaulted(
                             "proxied",
@@ -27,8 +26,7 @@ public record Adaptation(List<String> proxied, Map<String, String> directories, 
                             "directories",
                             new Type.MapOf(new Type.Text(), false),
                             Entries.NONE,
-                            "What takes the place of each relative mount with data, such as \"./pgdata\": a volume's key, or an absolute path on a host."),
-                    Attribute.optional("mtu", new Type.Number(true), "The MTU of the stack's own networks."))
+                            "What takes the place of each relative mount with data, such as \"./pgdata\": a volume's key, or an absolute path on a host."))
             .needed(Attribute.Need.TO_PLAN);
 
     private static final SpecReader<Adaptation> READER = SpecReader.of(Adaptation.class, SCHEMA);
@@ -39,9 +37,6 @@ public record Adaptation(List<String> proxied, Map<String, String> directories, 
 
     /** Returns the body of the block. */
     public Entries toEntries() {
-        Entries body = Entries.NONE
-                .with("proxied", Values.texts(proxied))
-                .with("directories", Values.textEntries(directories));
-        return mtu.map(bytes -> body.with("mtu", Values.number(bytes))).orElse(body);
+        return Entries.NONE.with("proxied", Values.texts(proxied)).with("directories", Values.textEntries(directories));
     }
 }

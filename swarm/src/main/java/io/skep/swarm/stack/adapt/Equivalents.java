@@ -30,7 +30,6 @@ public final class Equivalents {
             services.adaptBuilds(diagnostics);
         }
         services.adaptRestarts();
-        adaptation.mtu().ifPresent(services::limitPackets);
     }
 
     /** Adds the aliases. Asks for the stack's resources only if a {@code container_name} may be in use. */

@@ -6,7 +6,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.FilePaths;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.ContainerNames;
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
 
 /** Finds the equivalents for builds, restart policies, container names and networks. */
 record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
-    private static final String MTU = "com.docker.network.driver.mtu";
 
     /** A published image stands in for a build whose source is not here. */
     void adaptBuilds(Diagnostics diagnostics) {
@@ -122,22 +120,5 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
                 adapted.add(YamlNode.stringScalar(alias, location), "services", name, "networks", network, "aliases");
             }
         }
-    }
-
-    /** Sets the MTU of the stack's own networks, unless the files do. */
-    void limitPackets(int mtu) {
-        Mapping networks = project.model().mapping("networks");
-        project.services().values().stream()
-                .flatMap(service -> ComposeMerger.networks(service).keySet().stream())
-                .filter(key -> key.equals(ComposeMerger.DEFAULT_NETWORK)
-                        || networks.entries().containsKey(key))
-                .filter(key -> !StackNames.isExternal(networks.mapping(key))
-                        && !networks.mapping(key).mapping("driver_opts").has(MTU))
-                .forEach(key -> adapted.set(
-                        YamlNode.stringScalar(Integer.toString(mtu), networks.keyRange(key)),
-                        "networks",
-                        key,
-                        "driver_opts",
-                        MTU));
     }
 }

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,26 +39,22 @@ public final class StackAdapter {
 
     /**
      * Fails with a {@link UserError} that names the cause if the project has no equivalent in a swarm.
-     *
-     * @param mtu the MTU of the network between the hosts, if it is below the usual
      */
-    public static AdaptedStack adapt(Beside files, List<String> paths, List<SiteRequest> sites, OptionalInt mtu) {
+    public static AdaptedStack adapt(Beside files, List<String> paths, List<SiteRequest> sites) {
         List<String> normalized = paths.stream().map(new FilePaths("")::rebase).toList();
-        return new StackAdapter(new ProjectLoader(files, normalized))
-                .adapt(sites, mtu.stream().boxed().findFirst());
+        return new StackAdapter(new ProjectLoader(files, normalized)).adapt(sites);
     }
 
-    private AdaptedStack adapt(List<SiteRequest> requests, Optional<Integer> mtu) {
+    private AdaptedStack adapt(List<SiteRequest> requests) {
         ProposedSites sites = ProposedSites.of(project, requests);
         Diagnostics problems = new Diagnostics();
-        Equivalents equivalents =
-                new Equivalents(project, new Adaptation(sites.proxied(), Map.of(), mtu), true, problems);
+        Equivalents equivalents = new Equivalents(project, new Adaptation(sites.proxied(), Map.of()), true, problems);
         equivalents.publicPorts().forEach(sites::requireFreeForProxy);
         loader.requireNoErrors(problems);
 
         Map<String, String> directories = new LinkedHashMap<>();
         equivalents.unrecorded().forEach(directory -> directories.put(directory.source(), directory.place()));
-        Adaptation adaptation = new Adaptation(sites.proxied(), directories, mtu);
+        Adaptation adaptation = new Adaptation(sites.proxied(), directories);
         Diagnostics remaining = new Diagnostics();
         List<Resource> resources = load(adaptation, remaining);
         loader.requireNoErrors(remaining);

@@ -7,6 +7,7 @@ import io.skep.cli.view.DoctorView;
 import io.skep.cli.view.HostNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -26,7 +27,14 @@ import io.skep.provision.doctor.SwarmPort;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.network.NetworkFit;
+import io.skep.swarm.network.host.HostNetwork;
 import io.skep.swarm.service.placement.DeclaredPlacement;
+import io.skep.swarm.warning.ClusterWarnings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,9 +64,9 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 context, topology.resources(), new DeclaredPlacement(topology.resources())::mayRunOn);
         Set<String> partlyResolved = new HashSet<>();
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
-        TreeMap<String, HostInspection> nodes = new TreeMap<>();
-        List<ProbeEndpoint> endpoints = new ArrayList<>();
         List<Problem> findings = new ArrayList<>();
+        Optional<NetworkFit> overlays = readOverlays(context, findings);
+        List<ProbeEndpoint> endpoints = new ArrayList<>();
         List<LegacyStatus> legacy = new ArrayList<>();
         Map<String, String> displayNames = new HashMap<>();
         for (Address host : hosts.hosts()) {
@@ -75,8 +83,9 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                         registries.of(host),
                         session.skep().context().clock()::now);
                 inspections.put(name, inspection);
-                if (topology.resources().containsKey(host.node())) {
-                    nodes.put(name, inspection);
+                Resource node = topology.resources().get(host.node());
+                if (node != null && overlays.isPresent()) {
+                    findings.addAll(checkFit(context, overlays.get(), node, name, inspection));
                 }
                 findings.addAll(checks.of(name, inspection));
                 Set<String> unchecked = registries.undecided(host);
@@ -104,7 +113,6 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
             }
         }
         findings.addAll(checks.compareHosts(inspections));
-        requirements.checkOverlayMtu(nodes).ifPresent(findings::add);
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1
                 ? PortProbe.probeAll(
@@ -118,6 +126,46 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 findings,
                 new DoctorView(inspections, requiredPorts, probes, latencies, legacy, partlyResolved),
                 displayNames);
+    }
+
+    /** Returns nothing without a working swarm. Other checks report a swarm that is broken. */
+    private static Optional<NetworkFit> readOverlays(ReadContext context, List<Problem> findings)
+            throws InterruptedException {
+        if (!(context.observed(Cluster.ADDRESS) instanceof Observed.Present)
+                || !(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached manager)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    NetworkFit.read(manager.engine(), manager.membership().cluster()));
+        } catch (RemoteException e) {
+            findings.add(Problem.warning(
+                    "mtu", "", "the overlay networks were not checked: " + e.getMessage(), "Run `skep doctor` again"));
+            return Optional.empty();
+        }
+    }
+
+    private static List<Problem> checkFit(
+            ReadContext context, NetworkFit overlays, Resource node, String name, HostInspection inspection)
+            throws RemoteException, InterruptedException {
+        Address host = node.address().host();
+        HostNetwork network = HostNetwork.read(context, host);
+        String address = NodeSpec.of(node.spec())
+                .dataPathAddr()
+                .known()
+                .or(() -> Optional.of(inspection.advertiseAddress()).filter(advertised -> !advertised.isEmpty()))
+                .or(() -> HostOutputs.of(context.outputs(host)).internalAddress())
+                .orElse("");
+        List<NetworkFit.Misfit> misfits = inspection.engineVersion().isBlank()
+                ? overlays.check(network, address)
+                : overlays.check(HostEngines.reader(context, host), network, address);
+        return misfits.stream()
+                .map(misfit -> Problem.warning(
+                        misfit.type().equals(ClusterWarnings.OVERLAY_MTU_TOO_LARGE) ? "mtu" : "pools",
+                        name,
+                        misfit.description(),
+                        misfit.repair()))
+                .toList();
     }
 
     private static Problem uncheckedRegistries(String name, Set<String> registries) {

@@ -1,0 +1,116 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.network.PlannedSubnets;
+import io.skep.swarm.network.host.FreeAddressPool;
+import io.skep.swarm.network.host.HostNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Fits the address pool and the MTU of a swarm that is about to be initialized to its hosts.
+ *
+ * @param first the network of the host that initializes the swarm
+ * @param peers the networks of some of the other nodes
+ */
+record NewSwarmNetwork(HostNetwork first, List<HostNetwork> peers) {
+
+    private static final String PEERS = "peer_hosts";
+    private static final String FIXED_SUBNETS = "fixed_subnets";
+
+    /** The nodes of a large swarm share a few networks. Each is still checked when it joins. */
+    private static final int MAX_PEERS = 8;
+
+    /** Returns the swarm's spec for {@link InitSwarm}, with what only the plan knows about the rest of the topology. */
+    static Entries withSurroundings(Entries spec, Address firstHost, PlanContext context) {
+        List<String> peers = context.desiredAddresses(Kinds.NODE).stream()
+                .map(Address::host)
+                .filter(host -> !host.equals(firstHost) && isRunning(context, host))
+                .limit(MAX_PEERS)
+                .map(Address::toString)
+                .toList();
+        List<String> subnets = PlannedSubnets.stated(context);
+        Entries withPeers = peers.isEmpty() ? spec : spec.with(PEERS, Values.texts(peers));
+        return subnets.isEmpty() ? withPeers : withPeers.with(FIXED_SUBNETS, Values.texts(subnets));
+    }
+
+    /** The swarm does not wait for a host that the same apply creates or starts. */
+    private static boolean isRunning(PlanContext context, Address host) {
+        return context.observed(host) instanceof Observed.Present
+                && !context.observed(host).isStopped()
+                && !(context.change(host) instanceof Change.Replace)
+                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
+    }
+
+    static NewSwarmNetwork read(ApplyContext context, Address host, Entries spec)
+            throws RemoteException, InterruptedException {
+        List<Optional<HostNetwork>> peers =
+                FanOut.map(Values.textsOf(spec, PEERS), peer -> readPeer(context, Address.parse(peer)));
+        return new NewSwarmNetwork(
+                HostNetwork.read(context, host),
+                peers.stream().flatMap(Optional::stream).toList());
+    }
+
+    private static Optional<HostNetwork> readPeer(ApplyContext context, Address peer) throws InterruptedException {
+        try {
+            return Optional.of(HostNetwork.read(context, peer));
+        } catch (RemoteException e) {
+            context.progress("The network of " + peer.label() + " is checked when it joins: " + ErrorText.of(e));
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the smallest MTU between the nodes, given the first one's address for overlay traffic. */
+    int mtu(String address) {
+        return peers.stream().mapToInt(peer -> peer.mtuTowards(address)).reduce(first.mtuAt(address), Math::min);
+    }
+
+    /** Returns the spec with a pool of its own, if it states none and Docker's default would collide with something. */
+    Entries withFreePool(ApplyContext context, Entries spec) {
+        SwarmSpec settings = SwarmSpec.of(spec);
+        if (!settings.defaultAddrPool().require().isEmpty()) {
+            return spec;
+        }
+        List<Cidr> used = usedRanges(context, spec);
+        Optional<Cidr> collision =
+                used.stream().filter(FreeAddressPool.DOCKER_DEFAULT::overlaps).findFirst();
+        if (collision.isEmpty()) {
+            return spec;
+        }
+        String reason = "Docker's default address pool overlaps " + collision.get();
+        int subnetSize = Math.toIntExact(settings.subnetSize().get());
+        Optional<Cidr> pool = FreeAddressPool.avoiding(used, subnetSize);
+        if (pool.isEmpty()) {
+            context.progress("warning: " + reason + ", and no other pool is free. Set a subnet on each network");
+            return spec;
+        }
+        context.progress("note: " + reason + ", so the swarm gets " + pool.get());
+        return spec.with("default_addr_pool", Values.texts(List.of(pool.get().toString())))
+                .with("subnet_size", Values.number(subnetSize));
+    }
+
+    private List<Cidr> usedRanges(ApplyContext context, Entries spec) {
+        List<Cidr> used = new ArrayList<>(first.usedRanges());
+        peers.forEach(peer -> used.addAll(peer.usedRanges()));
+        Stream<String> hostAddresses = context.outputs(Kinds.HOST).values().stream()
+                .map(HostOutputs::of)
+                .flatMap(host -> Stream.concat(host.privateAddress().stream(), host.address().stream()));
+        Stream.concat(hostAddresses, Values.textsOf(spec, FIXED_SUBNETS).stream())
+                .forEach(text -> Cidr.parseIpv4(text).ifPresent(used::add));
+        return used;
+    }
+}

@@ -1,0 +1,152 @@
+package io.skep.swarm.network;
+
+import static io.skep.swarm.network.host.HostNetwork.USUAL_MTU;
+
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
+import io.skep.plans.warning.WarningType;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.SwarmView;
+import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.warning.ClusterWarnings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares the overlay networks of an existing swarm with a host that is one of its nodes, or is about to be. */
+public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
+
+    /** An overlap with this many of the subnets that the swarm allocates next is imminent. */
+    private static final int NEXT_SUBNETS = 8;
+
+    private static final int MAX_LISTED = 5;
+
+    /** Something that does not fit, and how to repair it. Neither text ends with a period. */
+    public record Misfit(WarningType type, String description, String repair) {}
+
+    public static NetworkFit read(EngineReader manager, SwarmView swarm) throws RemoteException, InterruptedException {
+        return new NetworkFit(
+                swarm,
+                SwarmNetwork.list(manager).stream()
+                        .filter(SwarmNetwork::isOverlay)
+                        .toList());
+    }
+
+    /** Returns whether a network with the swarm's defaults might not fit, which is known without listing the networks. */
+    public static boolean isInDoubt(SwarmView swarm, HostNetwork host, String address) {
+        return Math.min(host.mtuAt(address), host.outboundMtu()) < USUAL_MTU
+                || parse(swarm.addressPools())
+                        .anyMatch(pool -> host.usedRanges().stream().anyMatch(pool::overlaps));
+    }
+
+    /**
+     * Returns what does not fit a host.
+     *
+     * @param address the host's address for overlay traffic
+     */
+    public List<Misfit> check(EngineReader engine, HostNetwork host, String address)
+            throws RemoteException, InterruptedException {
+        return Stream.concat(check(host, address).stream(), checkGatewayBridge(engine, host).stream())
+                .toList();
+    }
+
+    /** Returns what does not fit a host that may have no engine yet. */
+    public List<Misfit> check(HostNetwork host, String address) {
+        return Stream.of(checkMtu(host.mtuAt(address)), checkSubnets(host).or(() -> checkNextSubnets(host)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** The engine subtracts the VXLAN overhead from a network's MTU itself. */
+    private Optional<Misfit> checkMtu(int mtu) {
+        List<SwarmNetwork> tooLarge = overlays.stream()
+                .filter(network -> network.mtu().orElse(USUAL_MTU) > mtu)
+                .toList();
+        if (tooLarge.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Misfit(
+                ClusterWarnings.OVERLAY_MTU_TOO_LARGE,
+                "the link to the other nodes has an MTU of " + mtu + ", which is too small for " + names(tooLarge),
+                "Set mtu = " + mtu + " on each of these networks, which replaces it" + ingressAdvice(tooLarge)));
+    }
+
+    private static Optional<Misfit> checkGatewayBridge(EngineReader engine, HostNetwork host)
+            throws RemoteException, InterruptedException {
+        int mtu = host.outboundMtu();
+        if (mtu >= USUAL_MTU) {
+            return Optional.empty();
+        }
+        return SwarmNetwork.local(engine, BuiltInNetworks.GATEWAY_BRIDGE)
+                .filter(bridge -> bridge.mtu().orElse(USUAL_MTU) > mtu)
+                .map(bridge -> new Misfit(
+                        ClusterWarnings.OVERLAY_MTU_TOO_LARGE,
+                        "the outbound link has an MTU of " + mtu + ", which is too small for " + bridge.name(),
+                        "If the tasks' downloads stall, take the host out of the swarm, run `docker network rm "
+                                + bridge.name() + "` on it, and let skep join it again"));
+    }
+
+    private Optional<Misfit> checkSubnets(HostNetwork host) {
+        List<Cidr> used = host.usedRanges();
+        List<SwarmNetwork> overlapping = overlays.stream()
+                .filter(network ->
+                        findOverlap(used, parse(network.subnets()).toList()).isPresent())
+                .toList();
+        return findOverlap(used, subnetsOf(overlapping))
+                .map(range -> new Misfit(
+                        ClusterWarnings.OVERLAY_OVERLAPS_HOST,
+                        "the host uses " + range + ", which tasks on " + names(overlapping) + " cannot reach in full",
+                        "Set a subnet that no host uses on each of these networks, which replaces it"
+                                + ingressAdvice(overlapping)));
+    }
+
+    private Optional<Misfit> checkNextSubnets(HostNetwork host) {
+        List<Cidr> allocated = subnetsOf(overlays);
+        List<Cidr> next = parse(swarm.addressPools())
+                .flatMap(this::subnetsIn)
+                .filter(subnet -> allocated.stream().noneMatch(subnet::overlaps))
+                .limit(NEXT_SUBNETS)
+                .toList();
+        return findOverlap(host.usedRanges(), next)
+                .map(range -> new Misfit(
+                        ClusterWarnings.OVERLAY_OVERLAPS_HOST,
+                        "the host uses " + range + ", from which the swarm will soon allocate a subnet",
+                        "Set a subnet that no host uses on each new network"));
+    }
+
+    private Stream<Cidr> subnetsIn(Cidr pool) {
+        int size = Math.max(pool.prefixLength(), swarm.subnetSize());
+        return Stream.iterate(
+                new Cidr(pool.network(), pool.bits(), size),
+                pool::contains,
+                subnet -> new Cidr(subnet.end(), subnet.bits(), size));
+    }
+
+    private static Optional<Cidr> findOverlap(List<Cidr> used, List<Cidr> subnets) {
+        return used.stream()
+                .filter(range -> subnets.stream().anyMatch(range::overlaps))
+                .findFirst();
+    }
+
+    private static List<Cidr> subnetsOf(List<SwarmNetwork> networks) {
+        return networks.stream().flatMap(network -> parse(network.subnets())).toList();
+    }
+
+    private static Stream<Cidr> parse(List<String> blocks) {
+        return blocks.stream().flatMap(block -> Cidr.parseIpv4(block).stream());
+    }
+
+    private static String names(List<SwarmNetwork> networks) {
+        return Wording.plural(networks.size(), "the network") + " "
+                + Wording.list(
+                        networks.stream().map(SwarmNetwork::name).sorted().toList(), MAX_LISTED);
+    }
+
+    private static String ingressAdvice(List<SwarmNetwork> networks) {
+        return networks.stream().anyMatch(SwarmNetwork::isIngress)
+                ? ". The ingress network takes a network block with ingress = true, and can change only while no service"
+                        + " uses the routing mesh"
+                : "";
+    }
+}

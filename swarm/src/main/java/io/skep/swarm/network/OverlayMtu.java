@@ -1,0 +1,87 @@
+package io.skep.swarm.network;
+
+import static io.skep.swarm.network.host.HostNetwork.USUAL_MTU;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.WithoutEffect;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.SwarmView;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.network.host.HostNetwork;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The MTU that new overlay networks get unless the topology states one. It is in no spec, so it is never a difference in a plan.
+ */
+public final class OverlayMtu {
+
+    /**
+     * On the swarm, the smallest MTU that a node had when it joined, if that is below the usual. On a network, the MTU that skep
+     * chose for it.
+     */
+    private static final String LABEL = OwnerLabels.PREFIX + "mtu";
+
+    private OverlayMtu() {}
+
+    /** Returns the MTU in the labels of a swarm or a network. */
+    public static Optional<Integer> recordedIn(JsonNode labels) {
+        return parse(labels.path(LABEL));
+    }
+
+    static Optional<Integer> parse(JsonNode text) {
+        return Optional.of(text.asString(""))
+                .filter(mtu -> mtu.matches("\\d{1,9}"))
+                .map(Integer::parseInt);
+    }
+
+    /** Labels the spec of a swarm or a network with an MTU that is below the usual. */
+    public static ObjectNode record(ObjectNode spec, int mtu) {
+        if (mtu < USUAL_MTU) {
+            spec.withObjectProperty("Labels").put(LABEL, Integer.toString(mtu));
+        }
+        return spec;
+    }
+
+    /** Makes later networks fit the link of a node that joins. */
+    @WithoutEffect("a label of the swarm changes while its tasks run")
+    public static void lowerTo(ApplyContext context, SwarmView swarm, int mtu)
+            throws RemoteException, InterruptedException {
+        if (mtu < recordedIn(swarm.labels()).orElse(USUAL_MTU)) {
+            Managers.execute(
+                    context,
+                    manager -> manager.updateSpec(
+                            ApiPath.to("/swarm"),
+                            ApiPath.to("/swarm/update"),
+                            spec -> record(
+                                    spec,
+                                    Math.min(
+                                            mtu, recordedIn(spec.path("Labels")).orElse(mtu)))));
+        }
+    }
+
+    /** Returns the MTU for a new network. A swarm without the label may be older than the label, so a manager is measured. */
+    static int forNewNetwork(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<Managers.SearchResult.Reached> manager = Managers.require(context);
+        if (manager.isEmpty()) {
+            return USUAL_MTU;
+        }
+        Optional<Integer> recorded =
+                recordedIn(manager.get().membership().cluster().labels());
+        return recorded.isPresent()
+                ? recorded.get()
+                : HostNetwork.read(context, manager.get().host())
+                        .mtuAt(manager.get().membership().address());
+    }
+
+    /** Writes an MTU that is below the usual into a request that creates a network. */
+    static ObjectNode limit(ObjectNode request, int mtu) {
+        if (mtu < USUAL_MTU) {
+            request.withObjectProperty("Options").put(NetworkValidator.MTU_OPTION, Integer.toString(mtu));
+        }
+        return request;
+    }
+}

@@ -1,0 +1,164 @@
+package io.skep.swarm.network.host;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A host's interfaces, routes and name servers. What the host cannot list is missing, and an unknown MTU is the usual one. */
+public record HostNetwork(List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers) {
+
+    /** The MTU that Docker assumes for every network. */
+    public static final int USUAL_MTU = 1500;
+
+    /** With systemd-resolved, only the second file names the real servers. */
+    public static final Command READ = Command.readOnly("ip", "-o", "link", "show")
+            .then(Command.readOnly("ip", "-o", "addr", "show"))
+            .then(Command.readOnly("ip", "-4", "route", "show", "table", "all"))
+            .then(Command.readOnly(
+                    "grep", "-hs", "^nameserver", "/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"));
+
+    private static final Pattern LINK = Pattern.compile("(?m)^\\d+: ([^\\s@:]+)\\S* <.*> mtu (\\d{1,9})");
+    private static final Pattern ADDRESS = Pattern.compile("(?m)^\\d+: +([^\\s@]+)\\S* +inet6? +([^\\s/]+)(/\\d+)?");
+    private static final Pattern ROUTE = Pattern.compile("(?m)^(default|[\\d./]+) .*$");
+    private static final Pattern NAME_SERVER = Pattern.compile("(?m)^nameserver\\s+(\\S+)");
+    private static final Pattern DEVICE = Pattern.compile(" dev (\\S+)");
+    private static final Pattern ROUTE_MTU = Pattern.compile(" mtu (?:lock )?(\\d{1,9})");
+
+    /** A wider route, such as a VPN's 0.0.0.0/1, is a default route in all but name. */
+    private static final int WIDEST_NETWORK = 8;
+
+    public record Link(String device, int mtu) {}
+
+    public record LinkAddress(String device, Cidr address, Cidr subnet) {}
+
+    /** A route, with the line in which {@code ip route} shows it. */
+    public record Route(Cidr destination, String line) {
+
+        public boolean isInMainTable() {
+            return !line.contains(" table ");
+        }
+
+        public boolean isDefault() {
+            return destination.prefixLength() == 0;
+        }
+
+        private String device() {
+            return firstGroup(DEVICE, line).orElse("");
+        }
+    }
+
+    /** Reads the host with one command. */
+    public static HostNetwork read(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        return parse(context.connectReadOnly(host).query(READ).stdout());
+    }
+
+    static HostNetwork parse(String output) {
+        return new HostNetwork(
+                matches(LINK, output)
+                        .map(link -> new Link(link.group(1), Integer.parseInt(link.group(2))))
+                        .toList(),
+                matches(ADDRESS, output)
+                        .flatMap(match -> toAddress(match).stream())
+                        .toList(),
+                matches(ROUTE, output).flatMap(match -> toRoute(match).stream()).toList(),
+                matches(NAME_SERVER, output)
+                        .flatMap(server -> Cidr.parseIpv4(server.group(1)).stream())
+                        .toList());
+    }
+
+    private static Optional<LinkAddress> toAddress(MatchResult match) {
+        String prefix = Optional.ofNullable(match.group(3)).orElse("");
+        return Cidr.parseAddress(match.group(2))
+                .flatMap(address -> Cidr.parseBlockOrAddress(match.group(2) + prefix)
+                        .map(subnet -> new LinkAddress(match.group(1), address, subnet)));
+    }
+
+    private static Optional<Route> toRoute(MatchResult match) {
+        return Cidr.parseIpv4(match.group(1).replace("default", "0.0.0.0/0"))
+                .map(destination -> new Route(destination, match.group().strip()));
+    }
+
+    private static Stream<MatchResult> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results();
+    }
+
+    private static Optional<String> firstGroup(Pattern pattern, String text) {
+        return matches(pattern, text).map(match -> match.group(1)).findFirst();
+    }
+
+    /** Returns the addresses that a task could no longer reach if its overlay network had them too. */
+    public List<Cidr> usedRanges() {
+        return Stream.of(
+                        routes.stream().map(Route::destination),
+                        addresses.stream().map(LinkAddress::subnet),
+                        nameServers.stream())
+                .flatMap(ranges -> ranges)
+                .filter(range -> !range.isIpv6() && range.prefixLength() >= WIDEST_NETWORK)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the MTU of the link on which the host has an address. Traffic from an address that is on no link, as behind NAT,
+     * takes the default route.
+     *
+     * @param address an address, a subnet or the name of an interface
+     */
+    public int mtuAt(String address) {
+        return addresses.stream()
+                .filter(candidate -> !candidate.device().equals("lo"))
+                .filter(candidate -> candidate.device().equals(address)
+                        || Cidr.parseBlockOrAddress(address)
+                                .filter(block -> block.contains(candidate.address()))
+                                .isPresent())
+                .map(candidate -> routes.stream()
+                        .filter(route -> route.device().equals(candidate.device()))
+                        .mapToInt(this::mtuOf)
+                        .reduce(mtuOf(candidate.device()), Math::min))
+                .findFirst()
+                .orElseGet(this::outboundMtu);
+    }
+
+    /** Returns the MTU of the route to another host. */
+    public int mtuTowards(String address) {
+        return Cidr.parseIpv4(address)
+                .flatMap(peer -> routes.stream()
+                        .filter(route -> route.destination().contains(peer))
+                        .max(Comparator.comparingInt(
+                                route -> route.destination().prefixLength())))
+                .map(this::mtuOf)
+                .orElse(USUAL_MTU);
+    }
+
+    /** Returns the MTU of the default route, or the smallest if there are several. */
+    public int outboundMtu() {
+        return routes.stream()
+                .filter(Route::isDefault)
+                .mapToInt(this::mtuOf)
+                .min()
+                .orElse(USUAL_MTU);
+    }
+
+    private int mtuOf(Route route) {
+        int linkMtu = mtuOf(route.device());
+        return Math.min(
+                linkMtu,
+                firstGroup(ROUTE_MTU, route.line()).map(Integer::parseInt).orElse(linkMtu));
+    }
+
+    private int mtuOf(String device) {
+        return links.stream()
+                .filter(link -> link.device().equals(device))
+                .mapToInt(Link::mtu)
+                .findFirst()
+                .orElse(USUAL_MTU);
+    }
+}
