@@ -83,7 +83,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                 .map(bridge -> new Misfit(
                         ClusterWarnings.OVERLAY_MTU_TOO_LARGE,
                         "the outbound link has an MTU of " + mtu + ", which is too small for " + bridge.name(),
-                        "If the tasks' downloads stall, take the host out of the swarm, run `docker network rm "
+                        "If the tasks' downloads stall and the swarm has another manager than this host, take the host out of the swarm, run `docker network rm "
                                 + bridge.name() + "` on it, and let skep join it again"));
     }
 

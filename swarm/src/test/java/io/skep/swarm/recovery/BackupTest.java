@@ -109,11 +109,12 @@ class BackupTest {
                 Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
         fleet.engine("c").silence();
         fleet.context.makeUnreachable("c");
+        List<String> commandsOfJoin = fleet.engine("b").commands();
 
         assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", false)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("only 1 of 3 managers would remain reachable");
-        assertThat(fleet.engine("b").commands()).isEmpty();
+        assertThat(fleet.engine("b").commands()).isEqualTo(commandsOfJoin);
         fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
                 .containsExactly(RaftCommands.pack(DATA_ROOT).line());

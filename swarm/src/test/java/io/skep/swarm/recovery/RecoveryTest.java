@@ -18,6 +18,7 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.network.host.HostNetwork;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -111,8 +112,10 @@ class RecoveryTest {
                 .asString()
                 .contains("\"ForceNewCluster\":true", "\"DataPathPort\":7777", "\"AdvertiseAddr\":\"10.0.0.10\"")
                 .doesNotContain("AutoLock");
-        assertThat(fleet.engine("a").commands().getFirst())
-                .isEqualTo(SwarmDirectory.copy("/var/lib/docker", TIMESTAMP).line());
+        assertThat(fleet.engine("a").commands())
+                .startsWith(
+                        HostNetwork.READ.line(),
+                        SwarmDirectory.copy("/var/lib/docker", TIMESTAMP).line());
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("Removed manager b"));
     }
 

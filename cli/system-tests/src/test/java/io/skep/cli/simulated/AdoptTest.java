@@ -145,7 +145,7 @@ class AdoptTest extends FleetFixture {
 
         assertThat(output)
                 .contains("Wrote adopted.hcl, updated the hosts in main.hcl.")
-                .contains("swarm (1): cert_expiry, labels, task_history_limit")
+                .contains("swarm (1): cert_expiry, default_addr_pool, labels, task_history_limit")
                 .contains("node (3): availability, labels, role")
                 .contains("secret (1): unknown")
                 .contains("update.delay, update.order, update.parallelism")
