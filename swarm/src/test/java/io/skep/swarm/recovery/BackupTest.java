@@ -17,6 +17,7 @@ import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.network.host.HostNetwork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,8 @@ class BackupTest {
         assertThat(fleet.engine("b").commands()).isEqualTo(commandsOfJoin);
         fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
-                .containsExactly(RaftCommands.pack(DATA_ROOT).line());
+                .containsExactly(
+                        HostNetwork.READ.line(), RaftCommands.pack(DATA_ROOT).line());
     }
 
     @Test
