@@ -24,6 +24,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     static final String DATA_PATH = "data_path_addr";
 
     private static final String DEFAULT_LISTEN_ADDRESS = "0.0.0.0:2377";
+    private static final int DEFAULT_SUBNET_SIZE = 24;
 
     /** Resolves the addresses in a node's spec against the host's interfaces, once its private one is up. */
     public static NodeAddresses of(ApplyContext context, Address host, Entries nodeSpec)
@@ -76,6 +77,10 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 .texts("default_addr_pool", "DefaultAddrPool")
                 .number("subnet_size", "SubnetSize")
                 .number("data_path_port", "DataPathPort");
+        // The default is the Docker CLI's. Without a size, Engine 28 starts a swarm that cannot allocate any network.
+        if (!document.path("DefaultAddrPool").isEmpty() && !document.has("SubnetSize")) {
+            document.put("SubnetSize", DEFAULT_SUBNET_SIZE);
+        }
         return document;
     }
 

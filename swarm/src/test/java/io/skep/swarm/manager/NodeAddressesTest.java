@@ -67,6 +67,17 @@ class NodeAddressesTest {
     }
 
     @Test
+    void sends_a_subnet_size_with_every_address_pool() {
+        NodeAddresses addresses = new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty());
+        Entries pool = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.200.0.0/16")));
+
+        assertThat(EngineJson.write(addresses.toInitRequest(pool))).contains("\"SubnetSize\":24");
+        assertThat(EngineJson.write(addresses.toInitRequest(pool.with("subnet_size", Values.number(26)))))
+                .contains("\"SubnetSize\":26");
+        assertThat(EngineJson.write(addresses.toInitRequest(Entries.NONE))).doesNotContain("SubnetSize");
+    }
+
+    @Test
     void an_unmatched_value_is_reported_with_the_available_addresses() {
         assertThatThrownBy(() -> document(Entries.NONE.with("data_path_addr", Values.text("eth9"))))
                 .isInstanceOf(RemoteException.class)
