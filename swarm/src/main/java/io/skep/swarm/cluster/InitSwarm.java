@@ -86,7 +86,7 @@ public record InitSwarm(
         ObjectNode request =
                 SwarmDocument.initRequest(network.withFreePool(context, desired), addresses, context.ownership());
         OverlayMtu.record(request.withObjectProperty("Spec"), network.mtu(addresses.overlayAddress()));
-        BuiltInNetworks.fitGatewayBridge(context, engine, network.first());
+        BuiltInNetworks.fitGatewayBridge(context, engine, network.first(), addresses.overlayAddress());
         engine.post(ApiPath.to("/swarm/init"), request);
         context.progress("The swarm advertises " + addresses.advertise());
     }

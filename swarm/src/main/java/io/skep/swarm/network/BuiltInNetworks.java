@@ -25,10 +25,13 @@ public final class BuiltInNetworks {
 
     private BuiltInNetworks() {}
 
-    /** Gives a host that is about to become a node a gateway bridge that fits its outbound link, unless it has one. */
-    public static void fitGatewayBridge(ApplyContext context, EngineApi engine, HostNetwork host)
+    /**
+     * Gives a host that is about to become a node a gateway bridge, unless it has one. The bridge fits the default route,
+     * and the link with the host's address for overlay traffic, on which tasks reach the nodes' neighbors.
+     */
+    public static void fitGatewayBridge(ApplyContext context, EngineApi engine, HostNetwork host, String address)
             throws RemoteException, InterruptedException {
-        int mtu = host.outboundMtu();
+        int mtu = Math.min(host.outboundMtu(), host.mtuAt(address));
         if (mtu >= USUAL_MTU || SwarmNetwork.local(engine, GATEWAY_BRIDGE).isPresent()) {
             return;
         }
@@ -42,7 +45,7 @@ public final class BuiltInNetworks {
                 .put("com.docker.network.bridge.enable_icc", "false")
                 .put("com.docker.network.bridge.enable_ip_masquerade", "true");
         engine.post(CREATE, OverlayMtu.limit(request, mtu));
-        context.progress("note: " + GATEWAY_BRIDGE + " gets the MTU of the host's outbound link, " + mtu);
+        context.progress("note: " + GATEWAY_BRIDGE + " gets the MTU of the host's link, " + mtu);
     }
 
     /** Replaces the default ingress network of a new swarm with one that has this MTU. Resumes after an interruption. */

@@ -37,17 +37,16 @@ class NetworkFitTest extends FleetFixture {
     }
 
     @Test
-    void new_networks_get_the_mtu_of_the_private_link_and_the_gateway_bridge_that_of_the_outbound_link()
+    void new_networks_get_the_mtu_of_the_private_link_and_the_gateway_bridge_that_of_the_smaller_link()
             throws IOException {
-        connect("m", 1460, 1450, "");
+        connect("m", 1440, 1450, "");
         connect("w", 1500, 1400, "");
         addNode("m", "manager");
         addNode("w", "worker");
         addNetworks("network \"front\" {}\nnetwork \"stated\" { mtu = 1300 }");
 
         assertThat(unwrap(apply()))
-                .containsOnlyOnce("docker_gwbridge gets")
-                .contains("outbound link, 1460")
+                .contains("docker_gwbridge gets the MTU of the host's link, 1440", "host's link, 1400")
                 .doesNotContain("too small");
 
         assertThat(mtuOf(swarm().ingress().orElseThrow())).isEqualTo("1400");

@@ -139,7 +139,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     private void fitNetworks(ApplyContext context, EngineApi engine, SwarmView swarm, String overlayAddress)
             throws RemoteException, InterruptedException {
         HostNetwork network = HostNetwork.read(context, host());
-        BuiltInNetworks.fitGatewayBridge(context, engine, network);
+        BuiltInNetworks.fitGatewayBridge(context, engine, network, overlayAddress);
         OverlayMtu.lowerTo(context, swarm, network.mtuAt(overlayAddress));
         if (NetworkFit.isInDoubt(swarm, network, overlayAddress)) {
             Managers.execute(context, manager -> NetworkFit.read(manager, swarm))
