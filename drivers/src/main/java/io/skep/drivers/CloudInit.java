@@ -53,10 +53,14 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
         return text + "--" + boundary + "--\n";
     }
 
-    /** Returns the settings that the user's cloud-config may override or, if they are lists, extend. */
+    /**
+     * Returns the settings that the user's cloud-config may override or, if they are lists, extend. Unless it is told
+     * otherwise, the RHEL family prefers the cloud's fully qualified name to the host name.
+     */
     private String extensibleConfig() {
         String config = """
                 hostname: %s
+                prefer_fqdn_over_hostname: false
                 users:
                   - default
                   - name: %s

@@ -70,7 +70,7 @@ class KeysTest {
 
         assertThat(userData)
                 .startsWith("#cloud-config\n")
-                .contains("\nhostname: alpha\n")
+                .contains("\nhostname: alpha\nprefer_fqdn_over_hostname: false\n")
                 .contains("\n  ed25519_public: \"" + hostKey.publicLine() + "\"\n")
                 .contains("\n    -----BEGIN OPENSSH PRIVATE KEY-----\n")
                 .contains("\n      - \"ssh-ed25519 AAAA skep-aws\"\n");
