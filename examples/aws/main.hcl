@@ -40,13 +40,13 @@ host "manager" {
   swarm { role = "manager" }
 }
 
+# Without zones, skep chooses one that offers the instance type.
 host "worker" {
   count = 2
   name  = "worker-${count.index + 1}"
 
   driver "aws" {
     region        = var.region
-    zones         = local.zones
     instance_type = "c7i-flex.large"
     spot          = true
     ssh_from      = var.ssh_from
