@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs one of skep's examples through the launcher against a mock cloud, as a user with credentials would. The mock's
- * hosts are not reachable, so only the hosts are created and nothing is installed on them. Requires the system
+ * Runs one of skep's examples through the launcher against a mock cloud, as a user with credentials would.
+ * Requires the system
  * properties {@code skep.home} and {@code skep.installation}.
  *
  * @param directory an empty working directory
@@ -25,7 +25,8 @@ import java.util.function.UnaryOperator;
 public record ExampleRunner(String example, Path directory, Map<String, String> environment) {
 
     /**
-     * Plans the whole example, creates its hosts, checks that they have not drifted, and destroys them.
+     * Plans the whole example, creates its hosts, checks that they have not drifted, and destroys them. Nothing is
+     * installed on them, so they need not be reachable.
      *
      * @param resourceCount counts the resources in the cloud
      */
@@ -38,14 +39,14 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(runSkep("plan")).contains(planSummary);
+        assertThat(succeed("plan")).contains(planSummary);
         assertThat(resourceCount.call()).isZero();
         Files.writeString(
                 directory.resolve("main.hcl"), keepOnlyHosts(Files.readString(directory.resolve("main.hcl"))));
-        runSkep("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         assertThat(resourceCount.call()).isPositive();
-        assertThat(runSkep("plan")).contains("No changes.");
-        runSkep("destroy", "-auto-approve");
+        assertThat(succeed("plan")).contains("No changes.");
+        succeed("destroy", "-auto-approve");
         assertThat(resourceCount.call()).isZero();
     }
 
@@ -53,14 +54,18 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
         return topology.substring(0, topology.indexOf("\nswarm {")).replaceAll("(?m)^ +(engine|swarm) \\{.*}$", "");
     }
 
-    private String runSkep(String... args) throws IOException, InterruptedException {
+    /** Runs skep, asserts that it succeeds, and returns its output. */
+    String succeed(String... args) throws IOException, InterruptedException {
+        CommandResult result = attempt(args);
+        assertThat(result.exitCode()).as(result.stderr() + result.stdout()).isZero();
+        return result.stdout();
+    }
+
+    CommandResult attempt(String... args) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("env", "SKEP_VAR_ssh_from=[\"198.51.100.7/32\"]"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + directory));
         command.addAll(List.of(args));
-        CommandResult result =
-                LocalProcess.quiet(command, Duration.ofMinutes(10)).run();
-        assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
-        return result.stdout();
+        return LocalProcess.quiet(command, Duration.ofMinutes(15)).run();
     }
 }

@@ -82,6 +82,13 @@ public final class MockEc2 implements MockCloud {
         }
     }
 
+    /** Returns the parameters of each request that launched an instance. */
+    List<Map<String, String>> launches() {
+        return ec2.mutations.stream()
+                .filter(request -> "RunInstances".equals(request.get("Action")))
+                .toList();
+    }
+
     @Override
     public int objects() {
         int objects = 0;

@@ -2,21 +2,27 @@ package io.skep.drivers.google;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.drivers.contract.CloudSwarmContract;
+import io.skep.drivers.contract.CloudExampleContract;
+import io.skep.drivers.contract.CloudVendor;
 import io.skep.drivers.contract.LabGuests;
-import io.skep.drivers.contract.MockCloud;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the startup script on each guest, with shell scripts in place of Google's guest agent and metadata server. */
 @Tag("slow")
 @Tag("clouds")
-class GoogleSwarmTest extends CloudSwarmContract {
+class GoogleSwarmTest extends CloudExampleContract<FakeCompute> {
 
-    /** Like the real agent, generates host keys first and creates the user last. */
+    /** Takes the full name that DHCP offers, as Ubuntu does. Like the real agent, generates host keys first and creates the user last. */
     private static final String AGENT = """
             set -eu
             hostname "$(cat /opt/agent/name)"
@@ -49,16 +55,38 @@ class GoogleSwarmTest extends CloudSwarmContract {
 
     private final FakeCompute compute = new FakeCompute();
 
+    /** The startup scripts, each of one machine, that have reported their end. */
+    private final Set<String> finishedScripts = new HashSet<>();
+
     GoogleSwarmTest() {
-        super("google", """
-                zone     = "europe-west1-b"
-                ssh_from = ["198.51.100.7/32"]
-                """);
+        super(
+                "google",
+                CloudVendor.GOOGLE,
+                List.of("manager-1", "manager-2", "manager-3", "worker-1", "worker-2"),
+                new MachineSize("machine_type", "e2-small"));
     }
 
     @Override
-    protected MockCloud openCloud() {
+    protected FakeCompute openCloud() {
         return compute;
+    }
+
+    @Override
+    protected Map<String, String> environment(FakeCompute cloud) {
+        Map<String, String> environment = new TreeMap<>(cloud.environment());
+        environment.put("SKEP_VAR_project", "acme");
+        return environment;
+    }
+
+    /** N4 machines take only Hyperdisk. */
+    @Override
+    protected MachineSize refuseSize(FakeCompute cloud) {
+        return new MachineSize("machine_type", "n4-standard-2");
+    }
+
+    @Override
+    protected Map<String, String> refusedSettings() {
+        return Map.of("disk_type", "\"pd-balanced\"");
     }
 
     @Override
@@ -70,36 +98,54 @@ class GoogleSwarmTest extends CloudSwarmContract {
         Path agent = Files.createDirectories(root.resolve("opt/agent"));
         Files.writeString(agent.resolve("agent.sh"), AGENT);
         Files.writeString(agent.resolve("curl"), CURL);
-        Files.writeString(agent.resolve("name"), name);
+        Files.writeString(agent.resolve("name"), dhcpHostname(name));
         Files.writeString(agent.resolve("ssh-keys"), compute.metadata(name).get("ssh-keys") + "\n");
         Files.write(agent.resolve("startup-script"), script);
         Files.createFile(agent.resolve("attributes"));
-        Path wants = Files.createDirectories(root.resolve("etc/systemd/system/multi-user.target.wants"));
-        Files.writeString(wants.resolveSibling("agent.service"), UNIT);
-        Files.createSymbolicLink(wants.resolve("agent.service"), Path.of("../agent.service"));
+        LabGuests.enableUnit(root, "multi-user.target", "agent.service", UNIT);
         Files.createFile(Files.createDirectories(root.resolve("etc/cloud")).resolve("cloud-init.disabled"));
     }
 
+    private String dhcpHostname(String name) {
+        synchronized (compute) {
+            return compute.instances.byPath.values().stream()
+                    .filter(instance ->
+                            FakeInstances.requireString(instance, "name").equals(name) && instance.has("hostname"))
+                    .map(instance -> FakeInstances.requireString(instance, "hostname"))
+                    .findFirst()
+                    .orElse(name + ".europe-west1-b.c.acme.internal");
+        }
+    }
+
     @Override
-    protected void whileBooting(LabGuests guests, Runnable apply) throws Exception {
-        FutureTask<Boolean> applied = new FutureTask<>(apply, true);
+    protected void whileBooting(LabGuests guests, Callable<String> apply) throws Exception {
+        FutureTask<String> applied = new FutureTask<>(apply);
         Thread.startVirtualThread(applied);
         while (!applied.isDone()) {
-            for (String name : guests.firstBoots().keySet()) {
-                guests.exec(name, "cat /opt/agent/attributes")
-                        .lines()
-                        .map(line -> line.split(" ", 2))
-                        .forEach(attribute -> compute.setGuestAttribute(name, attribute[0], attribute[1]));
-            }
+            guests.firstBoots().forEach((name, script) -> {
+                if (!finishedScripts.contains(script) && passOnAttributes(guests, name)) {
+                    finishedScripts.add(script);
+                }
+            });
             Thread.sleep(1000);
         }
         applied.get();
     }
 
+    /** Returns whether the script has made its last report. */
+    private boolean passOnAttributes(LabGuests guests, String name) {
+        String attributes = guests.exec(name, "cat /opt/agent/attributes");
+        attributes
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .forEach(attribute -> compute.setGuestAttribute(name, attribute[0], attribute[1]));
+        return attributes.contains("host-key ");
+    }
+
     /** The first key stays in use, because skep deletes the script that holds it before it installs an engine. */
     @Override
-    protected void assertHostKeyIsSecret(LabGuests guests, String name, String firstBoot) {
-        assertThat(firstBoot).contains("PRIVATE KEY");
+    protected void assertHostKeyIsSecret(LabGuests guests, String name) {
+        assertThat(guests.firstBoot(name)).contains("PRIVATE KEY");
         assertThat(compute.metadata(name).values()).noneMatch(value -> value.contains("PRIVATE KEY"));
     }
 }
