@@ -197,7 +197,9 @@ class StateCommandsTest extends FakeFleetFixture {
                 .contains("thing.c exists but is not managed by this state");
         cli.expect(0, "recover", "-auto-approve");
         cli.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
-        assertThat(cli.run("plan").out()).contains("- thing \"b\"").contains("1 to destroy");
+        assertThat(cli.run("plan").out())
+                .contains("# thing.b will be destroyed")
+                .contains("1 to destroy");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
         assertThat(cli.fleet.objects())
                 .extracting(FakeFleet.FakeObject::address)

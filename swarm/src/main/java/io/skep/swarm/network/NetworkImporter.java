@@ -12,6 +12,7 @@ import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.UnsupportedFields;
 import io.skep.swarm.engineapi.SwarmView;
+import io.skep.swarm.network.host.FreeAddressPool;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +37,8 @@ public final class NetworkImporter {
 
     /**
      * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
-     * is recreated. A stack's network is the exception: its Compose file names no subnet, and could not take the
-     * network over without replacing it.
+     * is recreated. A stack's network is an exception: its Compose file names no subnet, and could not take the
+     * network over without replacing it. So is a swarm with a pool of its own, in which plans warn of stated subnets.
      */
     public static AdoptedResource toResource(SwarmNetwork network, SwarmView cluster) {
         Address address = Address.of(Kinds.NETWORK, network.name());
@@ -49,7 +50,8 @@ public final class NetworkImporter {
                 .equals(only.flatMap(pool -> pool.gateway().known()))) {
             body = body.with("gateway", Value.NOTHING);
         }
-        if (network.labels().has(StackNames.NAMESPACE_LABEL) && isAllocated(body, cluster)) {
+        boolean hasOwnPool = !cluster.addressPools().equals(List.of(FreeAddressPool.DOCKER_DEFAULT.toString()));
+        if ((network.labels().has(StackNames.NAMESPACE_LABEL) || hasOwnPool) && isAllocated(body, cluster)) {
             body = body.with("subnet", Value.NOTHING);
         }
         if (OverlayMtu.recordedIn(network.labels()).isPresent()) {

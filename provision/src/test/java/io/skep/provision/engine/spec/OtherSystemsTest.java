@@ -21,7 +21,6 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.OriginalSettings;
-import io.skep.provision.engine.daemon.StandaloneContainers;
 import io.skep.provision.engine.daemon.Transcript;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -79,48 +78,16 @@ class OtherSystemsTest {
             this.versionAndPackageManager = versionAndPackageManager;
         }
 
-        /**
-         * Returns the positions of the commands that older recordings are missing. Remove a system's positions once
-         * it is recorded again.
-         */
+        /** Returns the positions of the commands that the recording of Alpine lacks. Remove them once it is recorded again. */
         Map<Integer, Command> syntheticCommands() {
-            return switch (this) {
-                case ROCKY -> commandsAt(List.of(), List.of(), List.of(64), List.of(66, 78, 97), 121);
-                case FEDORA -> commandsAt(List.of(), List.of(), List.of(62), List.of(64, 76, 95), 119);
-                case AMAZON -> commandsAt(List.of(), List.of(), List.of(62), List.of(64, 76, 95), 119);
-                case SUSE -> commandsAt(List.of(), List.of(), List.of(62), List.of(64, 76, 95), 119);
-                case ARCH -> commandsAt(List.of(), List.of(), List.of(), List.of(), 67);
-                case UBUNTU -> commandsAt(List.of(), List.of(), List.of(59), List.of(61, 73, 92), 116);
-                case ALPINE ->
-                    commandsAt(
-                            List.of(10, 12, 51, 53, 119),
-                            List.of(23, 68, 89, 108, 128),
-                            List.of(61),
-                            List.of(63, 75, 94),
-                            118);
-                case FLATCAR -> {
-                    // Only Flatcar starts with an engine that is installed but stopped.
-                    Map<Integer, Command> commands = commandsAt(List.of(), List.of(), List.of(), List.of(3), 63);
-                    List.of(2, 6)
-                            .forEach(
-                                    position -> commands.put(position, Transcript.readOf(StandaloneContainers.RECORD)));
-                    yield commands;
-                }
-            };
-        }
-
-        private static Map<Integer, Command> commandsAt(
-                List<Integer> setups,
-                List<Integer> checks,
-                List<Integer> statuses,
-                List<Integer> forwardings,
-                int originals) {
             Map<Integer, Command> commands = new TreeMap<>();
-            setups.forEach(position -> commands.put(position, HostSetup.COMMAND));
-            checks.forEach(position -> commands.put(position, ContainerCheck.COMMAND));
-            statuses.forEach(position -> commands.put(position, EngineStatus.COMMAND));
-            forwardings.forEach(position -> commands.put(position, Forwarding.KEEP));
-            commands.put(originals, Transcript.readOf(OriginalSettings.RECORD));
+            if (this == ALPINE) {
+                List.of(10, 12, 51, 53, 119).forEach(position -> commands.put(position, HostSetup.COMMAND));
+                List.of(23, 68, 89, 108, 128).forEach(position -> commands.put(position, ContainerCheck.COMMAND));
+                List.of(63, 75, 94).forEach(position -> commands.put(position, Forwarding.KEEP));
+                commands.put(61, EngineStatus.COMMAND);
+                commands.put(118, Transcript.readOf(OriginalSettings.RECORD));
+            }
             return commands;
         }
 
