@@ -43,7 +43,7 @@ final class HostSize {
     private static String choose(DefaultSize driver, Site site, Optional<String> previous) throws InterruptedException {
         try {
             return driver.chooseSize(site, previous);
-        } catch (RemoteException | UserError _) {
+        } catch (RemoteException | UserError e) {
             // A plan needs no credentials. The account check asks the same of the cloud, and reports why it cannot.
             return previous.orElseGet(driver::usualSize);
         }

@@ -35,30 +35,9 @@ public final class FakeDigitalOcean implements MockCloud {
 
     public static final String TOKEN = "dop_v1_secret";
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Map<String, Set<String>> ALLOWED_FIELDS = Map.of(
-            "tag",
-            Set.of("name"),
-            "ssh_key",
-            Set.of("name", "public_key"),
-            "firewall",
-            Set.of("name", "tags", "droplet_ids", "inbound_rules", "outbound_rules"),
-            "droplet",
-            Set.of(
-                    "name",
-                    "region",
-                    "size",
-                    "image",
-                    "ssh_keys",
-                    "backups",
-                    "ipv6",
-                    "monitoring",
-                    "tags",
-                    "user_data",
-                    "public_networking",
-                    "vpc_uuid"));
 
     @SuppressWarnings("serial") // never serialized
-    private static final class ApiError extends RuntimeException {
+    static final class ApiError extends RuntimeException {
         final int status;
         final String id;
 
@@ -339,7 +318,7 @@ public final class FakeDigitalOcean implements MockCloud {
     }
 
     private Map<String, Object> create(String collection, String kind, JsonNode body) {
-        rejectUnknownFields(kind, body);
+        RequestFields.rejectInvalid(kind, body);
         Map<String, Object> resource = new TreeMap<>();
         body.properties()
                 .forEach(entry -> resource.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
@@ -446,7 +425,7 @@ public final class FakeDigitalOcean implements MockCloud {
     }
 
     private Map<String, Object> update(String path, String kind, JsonNode body) {
-        rejectUnknownFields(kind, body);
+        RequestFields.rejectInvalid(kind, body);
         requireTags(body);
         body.properties()
                 .forEach(entry -> object(path).put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
@@ -469,24 +448,6 @@ public final class FakeDigitalOcean implements MockCloud {
                 .forEach(tag -> {
                     if (!objects.containsKey("tags/" + tag.asString())) {
                         throw new ApiError(422, "unprocessable_entity", "tag " + tag + " does not exist");
-                    }
-                });
-    }
-
-    private static void rejectUnknownFields(String kind, JsonNode body) {
-        Set<String> allowed = Objects.requireNonNull(ALLOWED_FIELDS.get(kind), kind);
-        body.properties().forEach(entry -> {
-            if (!allowed.contains(entry.getKey())) {
-                throw new ApiError(422, "unprocessable_entity", entry.getKey() + " is not a permitted attribute");
-            }
-        });
-        Stream.concat(body.path("tags").valueStream(), kind.equals("tag") ? Stream.of(body.path("name")) : Stream.of())
-                .forEach(tag -> {
-                    if (!tag.asString().matches("[a-zA-Z0-9_:-]{1,255}")) {
-                        throw new ApiError(
-                                422,
-                                "unprocessable_entity",
-                                "Tag names may only include letters, numbers, colons, dashes and underscores");
                     }
                 });
     }

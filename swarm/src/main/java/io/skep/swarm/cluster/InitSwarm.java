@@ -19,7 +19,7 @@ import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.network.BuiltInNetworks;
 import io.skep.swarm.network.OverlayMtu;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,8 +98,8 @@ public record InitSwarm(
     }
 
     /** Fails if an address pool overlaps one of the host's routes. The pools cannot be changed after initialization. */
-    private void checkRoutes(HostNetwork network, List<String> pools) throws RemoteException {
-        for (HostNetwork.Route route : network.routes()) {
+    private void checkRoutes(HostLinks network, List<String> pools) throws RemoteException {
+        for (HostLinks.Route route : network.routes()) {
             for (String pool : pools) {
                 if (route.isInMainTable()
                         && !route.isDefault()

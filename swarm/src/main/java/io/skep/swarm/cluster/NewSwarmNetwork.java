@@ -15,7 +15,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.network.PlannedSubnets;
 import io.skep.swarm.network.host.FreeAddressPool;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param first the network of the host that initializes the swarm
  * @param peers the networks of some of the other nodes
  */
-record NewSwarmNetwork(HostNetwork first, List<HostNetwork> peers) {
+record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
 
     private static final String PEERS = "peer_hosts";
     private static final String FIXED_SUBNETS = "fixed_subnets";
@@ -58,16 +58,16 @@ record NewSwarmNetwork(HostNetwork first, List<HostNetwork> peers) {
 
     static NewSwarmNetwork read(ApplyContext context, Address host, Entries spec)
             throws RemoteException, InterruptedException {
-        List<Optional<HostNetwork>> peers =
+        List<Optional<HostLinks>> peers =
                 FanOut.map(Values.textsOf(spec, PEERS), peer -> readPeer(context, Address.parse(peer)));
         return new NewSwarmNetwork(
-                HostNetwork.read(context, host),
+                HostLinks.read(context, host),
                 peers.stream().flatMap(Optional::stream).toList());
     }
 
-    private static Optional<HostNetwork> readPeer(ApplyContext context, Address peer) throws InterruptedException {
+    private static Optional<HostLinks> readPeer(ApplyContext context, Address peer) throws InterruptedException {
         try {
-            return Optional.of(HostNetwork.read(context, peer));
+            return Optional.of(HostLinks.read(context, peer));
         } catch (RemoteException e) {
             context.progress("The network of " + peer.label() + " is checked when it joins: " + ErrorText.of(e));
             return Optional.empty();

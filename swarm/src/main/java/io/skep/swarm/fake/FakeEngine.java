@@ -10,7 +10,7 @@ import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.EngineStart;
 import io.skep.swarm.manager.NodeIdentity;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -291,7 +291,7 @@ public final class FakeEngine implements Connection {
             return Optional.of(answers.getOrDefault(line, new CommandResult(0, "x86_64\n", "")));
         } else if (line.equals("ip -o addr show")) {
             return Optional.of(new CommandResult(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));
-        } else if (command.equals(HostNetwork.READ)) {
+        } else if (command.equals(HostLinks.READ)) {
             return Optional.of(
                     answers.getOrDefault(line, new CommandResult(0, "default via 192.0.2.1 dev eth0\n", "")));
         }

@@ -1,6 +1,6 @@
 package io.skep.swarm.network;
 
-import static io.skep.swarm.network.host.HostNetwork.USUAL_MTU;
+import static io.skep.swarm.network.host.HostLinks.USUAL_MTU;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
@@ -9,7 +9,7 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,7 +29,7 @@ public final class BuiltInNetworks {
      * Gives a host that is about to become a node a gateway bridge, unless it has one. The bridge fits the default route,
      * and the link with the host's address for overlay traffic, on which tasks reach the nodes' neighbors.
      */
-    public static void fitGatewayBridge(ApplyContext context, EngineApi engine, HostNetwork host, String address)
+    public static void fitGatewayBridge(ApplyContext context, EngineApi engine, HostLinks host, String address)
             throws RemoteException, InterruptedException {
         int mtu = Math.min(host.outboundMtu(), host.mtuAt(address));
         if (mtu >= USUAL_MTU || SwarmNetwork.local(engine, GATEWAY_BRIDGE).isPresent()) {

@@ -1,6 +1,6 @@
 package io.skep.swarm.network;
 
-import static io.skep.swarm.network.host.HostNetwork.USUAL_MTU;
+import static io.skep.swarm.network.host.HostLinks.USUAL_MTU;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
@@ -8,7 +8,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.SwarmView;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
     }
 
     /** Returns whether a network with the swarm's defaults might not fit, which is known without listing the networks. */
-    public static boolean isInDoubt(SwarmView swarm, HostNetwork host, String address) {
+    public static boolean isInDoubt(SwarmView swarm, HostLinks host, String address) {
         return Math.min(host.mtuAt(address), host.outboundMtu()) < USUAL_MTU
                 || parse(swarm.addressPools())
                         .anyMatch(pool -> host.usedRanges().stream().anyMatch(pool::overlaps));
@@ -45,14 +45,14 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
      *
      * @param address the host's address for overlay traffic
      */
-    public List<Misfit> check(EngineReader engine, HostNetwork host, String address)
+    public List<Misfit> check(EngineReader engine, HostLinks host, String address)
             throws RemoteException, InterruptedException {
         return Stream.concat(check(host, address).stream(), checkGatewayBridge(engine, host).stream())
                 .toList();
     }
 
     /** Returns what does not fit a host that may have no engine yet. */
-    public List<Misfit> check(HostNetwork host, String address) {
+    public List<Misfit> check(HostLinks host, String address) {
         return Stream.of(checkMtu(host.mtuAt(address)), checkSubnets(host).or(() -> checkNextSubnets(host)))
                 .flatMap(Optional::stream)
                 .toList();
@@ -72,7 +72,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                 "Set mtu = " + mtu + " on each of these networks, which replaces it" + ingressAdvice(tooLarge)));
     }
 
-    private static Optional<Misfit> checkGatewayBridge(EngineReader engine, HostNetwork host)
+    private static Optional<Misfit> checkGatewayBridge(EngineReader engine, HostLinks host)
             throws RemoteException, InterruptedException {
         int mtu = host.outboundMtu();
         if (mtu >= USUAL_MTU) {
@@ -87,7 +87,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                                 + bridge.name() + "` on it, and let skep join it again"));
     }
 
-    private Optional<Misfit> checkSubnets(HostNetwork host) {
+    private Optional<Misfit> checkSubnets(HostLinks host) {
         List<Cidr> used = host.usedRanges();
         List<SwarmNetwork> overlapping = overlays.stream()
                 .filter(network ->
@@ -101,7 +101,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                                 + ingressAdvice(overlapping)));
     }
 
-    private Optional<Misfit> checkNextSubnets(HostNetwork host) {
+    private Optional<Misfit> checkNextSubnets(HostLinks host) {
         List<Cidr> allocated = subnetsOf(overlays);
         List<Cidr> next = parse(swarm.addressPools())
                 .flatMap(this::subnetsIn)

@@ -1,6 +1,6 @@
 package io.skep.swarm.network;
 
-import static io.skep.swarm.network.host.HostNetwork.USUAL_MTU;
+import static io.skep.swarm.network.host.HostLinks.USUAL_MTU;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
@@ -9,7 +9,7 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -73,7 +73,7 @@ public final class OverlayMtu {
                 recordedIn(manager.get().membership().cluster().labels());
         return recorded.isPresent()
                 ? recorded.get()
-                : HostNetwork.read(context, manager.get().host())
+                : HostLinks.read(context, manager.get().host())
                         .mtuAt(manager.get().membership().address());
     }
 

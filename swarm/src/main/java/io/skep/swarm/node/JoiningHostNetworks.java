@@ -17,7 +17,7 @@ import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.network.NetworkFit;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.SwarmNetwork;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.node.membership.JoinNode;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +83,7 @@ final class JoiningHostNetworks {
         Address host = join.host();
         String address = NodeAddresses.resolve(context, host, NodeAddresses.addressAttributes(join.spec()))
                 .overlayAddress();
-        return fit.check(HostNetwork.read(context, host), address).stream()
+        return fit.check(HostLinks.read(context, host), address).stream()
                 .map(misfit -> misfit.type()
                         .about(
                                 List.of(join.address(), Cluster.ADDRESS),

@@ -16,7 +16,7 @@ import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarmContext;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ class NodeAddressesTest {
         Fleet fleet = new Fleet("a");
         fleet.engine("a")
                 .answers(
-                        HostNetwork.READ,
+                        HostLinks.READ,
                         new CommandResult(0, "default via 10.0.0.1 dev eth0\n10.20.0.0/24 dev vpn scope link\n", ""));
         Entries spec = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.20.0.0/16")));
 

@@ -17,7 +17,7 @@ import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ class BackupTest {
         fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
                 .containsExactly(
-                        HostNetwork.READ.line(), RaftCommands.pack(DATA_ROOT).line());
+                        HostLinks.READ.line(), RaftCommands.pack(DATA_ROOT).line());
     }
 
     @Test

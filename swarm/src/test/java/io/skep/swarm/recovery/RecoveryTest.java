@@ -18,7 +18,7 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.SwarmDirectory;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -114,7 +114,7 @@ class RecoveryTest {
                 .doesNotContain("AutoLock");
         assertThat(fleet.engine("a").commands())
                 .startsWith(
-                        HostNetwork.READ.line(),
+                        HostLinks.READ.line(),
                         SwarmDirectory.copy("/var/lib/docker", TIMESTAMP).line());
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("Removed manager b"));
     }

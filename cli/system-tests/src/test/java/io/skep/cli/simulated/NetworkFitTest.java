@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,7 +115,7 @@ class NetworkFitTest extends FleetFixture {
                 default via 192.0.2.1 dev eth0
                 10.0.0.0/16 via 10.0.0.1 dev eth1
                 """.formatted(outboundMtu, privateMtu, engine.address());
-        engine.answers(HostNetwork.READ, new CommandResult(0, output + more, ""));
+        engine.answers(HostLinks.READ, new CommandResult(0, output + more, ""));
     }
 
     private void addNode(String host, String role) throws IOException {

@@ -29,7 +29,7 @@ import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.network.BuiltInNetworks;
 import io.skep.swarm.network.NetworkFit;
 import io.skep.swarm.network.OverlayMtu;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +138,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     /** Fits what is yet to be created to the host, and warns of the networks that exist and do not fit. */
     private void fitNetworks(ApplyContext context, EngineApi engine, SwarmView swarm, String overlayAddress)
             throws RemoteException, InterruptedException {
-        HostNetwork network = HostNetwork.read(context, host());
+        HostLinks network = HostLinks.read(context, host());
         BuiltInNetworks.fitGatewayBridge(context, engine, network, overlayAddress);
         OverlayMtu.lowerTo(context, swarm, network.mtuAt(overlayAddress));
         if (NetworkFit.isInDoubt(swarm, network, overlayAddress)) {

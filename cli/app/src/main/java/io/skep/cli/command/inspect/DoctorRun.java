@@ -32,7 +32,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.network.NetworkFit;
-import io.skep.swarm.network.host.HostNetwork;
+import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.service.placement.DeclaredPlacement;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
             ReadContext context, NetworkFit overlays, Resource node, String name, HostInspection inspection)
             throws RemoteException, InterruptedException {
         Address host = node.address().host();
-        HostNetwork network = HostNetwork.read(context, host);
+        HostLinks network = HostLinks.read(context, host);
         String address = NodeSpec.of(node.spec())
                 .dataPathAddr()
                 .known()

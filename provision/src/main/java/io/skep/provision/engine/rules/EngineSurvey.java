@@ -1,4 +1,4 @@
-package io.skep.provision.engine.daemon;
+package io.skep.provision.engine.rules;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public record EngineSurvey(Map<Address, Reading> readings) {
 
     /**
+     * What was seen on one host.
+     *
      * @param containerd the version of the running containerd, or an empty string if it is not known
      * @param dockersRpms whether skep would install Docker's RPMs, which some systems get by default
      * @param liveRestore whether {@code daemon.json} enables {@code live-restore}

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A host's interfaces, routes and name servers. What the host cannot list is missing, and an unknown MTU is the usual one. */
-public record HostNetwork(List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers) {
+public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers) {
 
     /** The MTU that Docker assumes for every network. */
     public static final int USUAL_MTU = 1500;
@@ -56,12 +56,12 @@ public record HostNetwork(List<Link> links, List<LinkAddress> addresses, List<Ro
     }
 
     /** Reads the host with one command. */
-    public static HostNetwork read(ReadContext context, Address host) throws RemoteException, InterruptedException {
+    public static HostLinks read(ReadContext context, Address host) throws RemoteException, InterruptedException {
         return parse(context.connectReadOnly(host).query(READ).stdout());
     }
 
-    static HostNetwork parse(String output) {
-        return new HostNetwork(
+    static HostLinks parse(String output) {
+        return new HostLinks(
                 matches(LINK, output)
                         .map(link -> new Link(link.group(1), Integer.parseInt(link.group(2))))
                         .toList(),

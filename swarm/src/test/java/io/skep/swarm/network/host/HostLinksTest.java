@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HostNetworkTest {
+class HostLinksTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -19,13 +19,13 @@ class HostNetworkTest {
         "10.0.0.0/8 via 10.0.0.1 dev enp7s0, 172.16.0.0/16"
     })
     void the_pool_is_the_largest_block_that_the_host_does_not_use(String line, String pool) {
-        assertThat(FreeAddressPool.avoiding(HostNetwork.parse(line).usedRanges(), 24))
+        assertThat(FreeAddressPool.avoiding(HostLinks.parse(line).usedRanges(), 24))
                 .isEqualTo(Cidr.parse(pool));
     }
 
     @Test
     void a_route_can_lower_the_mtu_and_an_address_behind_nat_has_that_of_the_default_route() {
-        HostNetwork host = HostNetwork.parse("""
+        HostLinks host = HostLinks.parse("""
                 2: eth0@if9: <BROADCAST,UP> mtu 9001 qdisc noqueue
                 3: wg0: <POINTOPOINT,UP> mtu 1420 qdisc noqueue
                 3: wg0    inet 10.8.0.2/24 scope global wg0
