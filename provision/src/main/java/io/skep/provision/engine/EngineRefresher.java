@@ -23,7 +23,6 @@ import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
-import io.skep.provision.engine.rules.EngineSurvey;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;

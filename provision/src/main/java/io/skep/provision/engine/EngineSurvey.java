@@ -1,4 +1,4 @@
-package io.skep.provision.engine.rules;
+package io.skep.provision.engine;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
