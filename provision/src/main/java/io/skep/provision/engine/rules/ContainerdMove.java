@@ -1,6 +1,7 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.PlanContext;
+import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.spec.VersionNote.Topic;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.warning.EngineWarnings;

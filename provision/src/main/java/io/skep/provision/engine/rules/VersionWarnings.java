@@ -10,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
+import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.spec.VersionNote;
 import io.skep.provision.facts.TopologyFacts.Log;
