@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The text of a cloud's shipped example, and the edits that a test makes to it. */
 record ExampleTopology(String text) {
 
-    /** Each probe sends a megabyte to whoever connects to this port. */
+    /** Each probe sends a megabyte to each client of this port. */
     static final int PROBE_PORT = 9000;
 
     /** Adds a task on every node. Its two networks are the swarm's first, whether or not the example has one. */

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class GuestVpc implements AutoCloseable {
 
-    /** The neighbor sends {@link #MEGABYTE} bytes to whoever connects to this port. */
+    /** The neighbor sends {@link #MEGABYTE} bytes to each client of this port. */
     static final int NEIGHBOR_PORT = 8000;
 
     static final int MEGABYTE = 1 << 20;

@@ -56,7 +56,7 @@ public final class AdvertiseAddress {
         // The address that skep connects to answers, even if it is translated on the way.
         Optional<String> awaited = outputs.internalAddress()
                 .filter(address -> isIpAddress(address) && !outputs.address().equals(Optional.of(address)));
-        // Whoever states the private address of a machine from elsewhere may mean a translated one.
+        // For a machine that skep did not create, the topology may state a translated private address.
         if (awaited.isEmpty() || outputs.isMadeElsewhere()) {
             return;
         }
