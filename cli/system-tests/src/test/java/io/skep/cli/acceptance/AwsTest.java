@@ -128,7 +128,7 @@ class AwsTest {
     @Test
     @Order(1)
     void resumes_an_apply_that_was_killed_while_creating_instances() throws Exception {
-        assertThat(skep.succeed("plan")).contains("host.worker[1] will be created");
+        assertThat(skep.succeed("plan", "-full")).contains("host.worker[1] will be created");
         RunningProcess killed = skep.start("apply", "-auto-approve");
         Await.that("three instances exist")
                 .within(Duration.ofMinutes(20))
