@@ -54,6 +54,7 @@
     <jackson.version>3.2.4</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.1</junit.version>
+    <lsp4j.version>1.0.0</lsp4j.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
@@ -358,6 +359,16 @@
         <groupId>org.eclipse.elk</groupId>
         <artifactId>org.eclipse.elk.graph</artifactId>
         <version>${elk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.lsp4j</groupId>
+        <artifactId>org.eclipse.lsp4j</artifactId>
+        <version>${lsp4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.lsp4j</groupId>
+        <artifactId>org.eclipse.lsp4j.jsonrpc</artifactId>
+        <version>${lsp4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.emf</groupId>

@@ -16,7 +16,7 @@ say() { printf 'skep: %s\n' "$*" >&2; }
 
 fingerprint() {
     echo "$runtime $JAVA_HOME"
-    for module in cli/app plans/providers $(for driver in $drivers; do echo "drivers/$driver"; done); do
+    for module in cli/app cli/lsp plans/providers $(for driver in $drivers; do echo "drivers/$driver"; done); do
         (cd "$home/$module/$built" && cksum ./*.jar lib/*.jar)
     done
     cat "$JAVA_HOME/release" "$0" "$launcher"/* "$home/bin/setup.sh" "$home/bin/lab-setup.sh" | cksum
@@ -28,7 +28,8 @@ copy_files() {
     cp "$launcher"/*.sh "$home/bin/setup.sh" "$home/bin/lab-setup.sh" "$stage/libexec"
     cp "$home/cli/app/$built"/cli-*.jar "$home/cli/app/$built"/lib/*.jar "$stage/lib"
     (cd "$home/cli/app/$built" && printf '%s\n' cli-*.jar && cd lib && printf '%s\n' *.jar) >"$stage/lib/classpath"
-    mkdir "$stage/lib/providers"
+    mkdir "$stage/lib/lsp" "$stage/lib/providers"
+    cp "$home/cli/lsp/$built"/*.jar "$home/cli/lsp/$built"/lib/*.jar "$stage/lib/lsp"
     cp "$home/plans/providers/$built"/*.jar "$home/plans/providers/$built"/lib/*.jar "$stage/lib/providers"
     for driver in $drivers; do
         mkdir -p "$stage/drivers/$driver"
@@ -83,7 +84,7 @@ esac
 
 # A cache is valid only for jars with the modification times that it saw, and packages give every file the build's timestamp.
 timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$home/pom.xml")
-touch -d "$timestamp" "$stage"/lib/*.jar "$stage"/lib/providers/*.jar
+touch -d "$timestamp" "$stage"/lib/*.jar "$stage"/lib/*/*.jar
 if [ "$runtime" != bare ]; then
     say "creating the start-up caches"
     (create_cache version && create_cache validate) &

@@ -17,6 +17,7 @@
     <module>operations</module>
     <module>machine</module>
     <module>ui</module>
+    <module>lsp</module>
     <module>app</module>
     <module>system-tests</module>
   </modules>

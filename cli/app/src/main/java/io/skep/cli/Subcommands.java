@@ -35,6 +35,7 @@ import io.skep.cli.command.tools.CompletionCommand;
 import io.skep.cli.command.tools.ConsoleCommand;
 import io.skep.cli.command.tools.ExplainCommand;
 import io.skep.cli.command.tools.FmtCommand;
+import io.skep.cli.command.tools.LspCommand;
 import io.skep.cli.command.tools.MachineStubCommand;
 import io.skep.cli.command.tools.RehearseCommand;
 import io.skep.cli.command.tools.SchemaCommand;
@@ -100,6 +101,7 @@ final class Subcommands {
                             new Subcommand("explain", ExplainCommand::new),
                             new Subcommand("schema", SchemaCommand::new),
                             new Subcommand("fmt", FmtCommand::new),
+                            new Subcommand("lsp", LspCommand::new),
                             new Subcommand("test", TestCommand::new),
                             new Subcommand("rehearse", RehearseCommand::new),
                             new Subcommand("console", ConsoleCommand::new),
