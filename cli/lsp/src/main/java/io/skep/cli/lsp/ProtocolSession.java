@@ -1,0 +1,39 @@
+package io.skep.cli.lsp;
+
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.editor.EditorSession;
+import java.io.OutputStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.eclipse.lsp4j.jsonrpc.RemoteEndpoint;
+import org.eclipse.lsp4j.jsonrpc.json.JsonRpcMethod;
+import org.eclipse.lsp4j.jsonrpc.json.MessageJsonHandler;
+import org.eclipse.lsp4j.jsonrpc.json.StreamMessageConsumer;
+import org.eclipse.lsp4j.jsonrpc.services.ServiceEndpoints;
+import org.eclipse.lsp4j.services.LanguageClient;
+import org.eclipse.lsp4j.services.LanguageServer;
+
+/** Connects a {@link TopologyServer} to an editor's streams. Messages are handled in order, on the calling thread. */
+public final class ProtocolSession implements EditorSession {
+
+    @Override
+    public boolean serve(CommandContext context, OutputStream out) throws InterruptedException {
+        Map<String, JsonRpcMethod> methods =
+                new LinkedHashMap<>(ServiceEndpoints.getSupportedMethods(LanguageServer.class));
+        methods.putAll(ServiceEndpoints.getSupportedMethods(LanguageClient.class));
+        MessageJsonHandler json = new MessageJsonHandler(methods);
+        StreamMessageConsumer writer = new StreamMessageConsumer(out, json);
+        MessageReader reader = new MessageReader(context.in(), json, writer);
+
+        TopologyServer server = new TopologyServer(context, reader::stop);
+        RemoteEndpoint editor = new RemoteEndpoint(writer, ServiceEndpoints.toEndpoint(server));
+        json.setMethodProvider(editor);
+        server.connect(ServiceEndpoints.toServiceObject(editor, LanguageClient.class));
+        try {
+            reader.readAll(editor);
+        } finally {
+            server.stopChecks();
+        }
+        return server.wasShutDown();
+    }
+}

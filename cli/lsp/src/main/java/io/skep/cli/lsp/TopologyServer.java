@@ -1,0 +1,119 @@
+package io.skep.cli.lsp;
+
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.lsp.check.BackgroundChecks;
+import io.skep.cli.lsp.document.OpenDocuments;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.DidChangeConfigurationParams;
+import org.eclipse.lsp4j.DidChangeWatchedFilesCapabilities;
+import org.eclipse.lsp4j.DidChangeWatchedFilesParams;
+import org.eclipse.lsp4j.DidChangeWatchedFilesRegistrationOptions;
+import org.eclipse.lsp4j.FileSystemWatcher;
+import org.eclipse.lsp4j.InitializeParams;
+import org.eclipse.lsp4j.InitializeResult;
+import org.eclipse.lsp4j.InitializedParams;
+import org.eclipse.lsp4j.Registration;
+import org.eclipse.lsp4j.RegistrationParams;
+import org.eclipse.lsp4j.ServerInfo;
+import org.eclipse.lsp4j.SetTraceParams;
+import org.eclipse.lsp4j.WorkspaceClientCapabilities;
+import org.eclipse.lsp4j.jsonrpc.messages.Either;
+import org.eclipse.lsp4j.services.LanguageClient;
+import org.eclipse.lsp4j.services.LanguageServer;
+import org.eclipse.lsp4j.services.TextDocumentService;
+import org.eclipse.lsp4j.services.WorkspaceService;
+
+/** Answers the messages about the session and the workspace. {@link DocumentRequests} answers those about a file. */
+public final class TopologyServer implements LanguageServer, WorkspaceService {
+    private final BackgroundChecks checks;
+    private final DocumentRequests documentRequests;
+    private final Runnable onExit;
+    private Optional<LanguageClient> editor = Optional.empty();
+    private boolean canWatchFiles;
+    private boolean wasShutDown;
+
+    TopologyServer(CommandContext context, Runnable onExit) {
+        OpenDocuments documents = new OpenDocuments();
+        this.checks = new BackgroundChecks(context, documents);
+        this.documentRequests = new DocumentRequests(context, documents, checks);
+        this.onExit = onExit;
+    }
+
+    void connect(LanguageClient client) {
+        editor = Optional.of(client);
+        checks.start(client);
+    }
+
+    void stopChecks() throws InterruptedException {
+        checks.stop();
+    }
+
+    boolean wasShutDown() {
+        return wasShutDown;
+    }
+
+    @Override
+    public CompletableFuture<InitializeResult> initialize(InitializeParams params) {
+        canWatchFiles = Optional.ofNullable(params.getCapabilities())
+                .map(ClientCapabilities::getWorkspace)
+                .map(WorkspaceClientCapabilities::getDidChangeWatchedFiles)
+                .map(DidChangeWatchedFilesCapabilities::getDynamicRegistration)
+                .orElse(false);
+        return CompletableFuture.completedFuture(
+                new InitializeResult(documentRequests.capabilities(), new ServerInfo("skep")));
+    }
+
+    @Override
+    public void initialized(InitializedParams params) {
+        if (canWatchFiles) {
+            // A topology can read a file of any name.
+            FileSystemWatcher everyFile = new FileSystemWatcher(Either.forLeft("**/*"));
+            Registration watch = new Registration(
+                    "files",
+                    "workspace/didChangeWatchedFiles",
+                    new DidChangeWatchedFilesRegistrationOptions(List.of(everyFile)));
+            // An editor that refuses still has its topologies checked after each edit.
+            var _ = editor.orElseThrow().registerCapability(new RegistrationParams(List.of(watch)));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Object> shutdown() {
+        wasShutDown = true;
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void exit() {
+        onExit.run();
+    }
+
+    @Override
+    public void setTrace(SetTraceParams params) {
+        // The server writes no trace.
+    }
+
+    @Override
+    public void didChangeConfiguration(DidChangeConfigurationParams params) {
+        // The server has no settings.
+    }
+
+    @Override
+    public void didChangeWatchedFiles(DidChangeWatchedFilesParams params) {
+        params.getChanges()
+                .forEach(event -> OpenDocuments.pathOf(event.getUri()).ifPresent(checks::changed));
+    }
+
+    @Override
+    public TextDocumentService getTextDocumentService() {
+        return documentRequests;
+    }
+
+    @Override
+    public WorkspaceService getWorkspaceService() {
+        return this;
+    }
+}
