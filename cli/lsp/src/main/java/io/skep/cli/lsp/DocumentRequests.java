@@ -1,15 +1,38 @@
 package io.skep.cli.lsp;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.lsp.assist.EditorAssistant;
 import io.skep.cli.lsp.check.BackgroundChecks;
 import io.skep.cli.lsp.document.OpenDocuments;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.CompletionItem;
+import org.eclipse.lsp4j.CompletionList;
+import org.eclipse.lsp4j.CompletionOptions;
+import org.eclipse.lsp4j.CompletionParams;
+import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.DidChangeTextDocumentParams;
 import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
 import org.eclipse.lsp4j.DidSaveTextDocumentParams;
+import org.eclipse.lsp4j.DocumentFormattingParams;
+import org.eclipse.lsp4j.DocumentSymbol;
+import org.eclipse.lsp4j.DocumentSymbolParams;
+import org.eclipse.lsp4j.Hover;
+import org.eclipse.lsp4j.HoverParams;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.LocationLink;
 import org.eclipse.lsp4j.ServerCapabilities;
+import org.eclipse.lsp4j.SymbolInformation;
 import org.eclipse.lsp4j.TextDocumentSyncKind;
 import org.eclipse.lsp4j.TextDocumentSyncOptions;
+import org.eclipse.lsp4j.TextEdit;
+import org.eclipse.lsp4j.jsonrpc.ResponseErrorException;
+import org.eclipse.lsp4j.jsonrpc.messages.Either;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseError;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 import org.eclipse.lsp4j.services.TextDocumentService;
 
 /** Answers the messages about one file. It ignores a document whose URI names no local file. */
@@ -17,11 +40,17 @@ public final class DocumentRequests implements TextDocumentService {
     private final CommandContext context;
     private final OpenDocuments documents;
     private final BackgroundChecks checks;
+    private Optional<EditorAssistant> assistant = Optional.empty();
 
     DocumentRequests(CommandContext context, OpenDocuments documents, BackgroundChecks checks) {
         this.context = context;
         this.documents = documents;
         this.checks = checks;
+    }
+
+    /** Takes note of what the editor supports, which it says before it asks anything. */
+    void adaptTo(ClientCapabilities client) {
+        assistant = Optional.of(new EditorAssistant(context.components().get().blocks(), documents, client));
     }
 
     ServerCapabilities capabilities() {
@@ -31,6 +60,11 @@ public final class DocumentRequests implements TextDocumentService {
         sync.setSave(true);
         ServerCapabilities capabilities = new ServerCapabilities();
         capabilities.setTextDocumentSync(sync);
+        capabilities.setCompletionProvider(new CompletionOptions(false, EditorAssistant.TRIGGER_CHARACTERS));
+        capabilities.setHoverProvider(true);
+        capabilities.setDefinitionProvider(true);
+        capabilities.setDocumentSymbolProvider(true);
+        capabilities.setDocumentFormattingProvider(true);
         return capabilities;
     }
 
@@ -52,5 +86,41 @@ public final class DocumentRequests implements TextDocumentService {
     @Override
     public void didClose(DidCloseTextDocumentParams params) {
         documents.close(params.getTextDocument().getUri()).ifPresent(checks::changed);
+    }
+
+    @Override
+    public CompletableFuture<Either<List<CompletionItem>, CompletionList>> completion(CompletionParams params) {
+        return CompletableFuture.completedFuture(Either.forLeft(assistant().complete(params)));
+    }
+
+    /** The protocol's answer for no hover is null. */
+    @Override
+    public CompletableFuture<Hover> hover(HoverParams params) {
+        return CompletableFuture.completedFuture(assistant().hover(params).orElse(null));
+    }
+
+    @Override
+    public CompletableFuture<Either<List<? extends Location>, List<? extends LocationLink>>> definition(
+            DefinitionParams params) {
+        return CompletableFuture.completedFuture(Either.forLeft(assistant().definition(params)));
+    }
+
+    @Override
+    public CompletableFuture<List<Either<SymbolInformation, DocumentSymbol>>> documentSymbol(
+            DocumentSymbolParams params) {
+        List<DocumentSymbol> outline = assistant().outline(params.getTextDocument());
+        return CompletableFuture.completedFuture(outline.stream()
+                .map(Either::<SymbolInformation, DocumentSymbol>forRight)
+                .toList());
+    }
+
+    @Override
+    public CompletableFuture<List<? extends TextEdit>> formatting(DocumentFormattingParams params) {
+        return CompletableFuture.completedFuture(assistant().format(params.getTextDocument()));
+    }
+
+    private EditorAssistant assistant() {
+        return assistant.orElseThrow(() -> new ResponseErrorException(
+                new ResponseError(ResponseErrorCode.ServerNotInitialized, "Send the initialize request first.", null)));
     }
 }

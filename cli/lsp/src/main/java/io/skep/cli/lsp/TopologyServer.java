@@ -4,6 +4,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.lsp.check.BackgroundChecks;
 import io.skep.cli.lsp.document.OpenDocuments;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.lsp4j.ClientCapabilities;
@@ -57,6 +58,7 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
 
     @Override
     public CompletableFuture<InitializeResult> initialize(InitializeParams params) {
+        documentRequests.adaptTo(Objects.requireNonNullElseGet(params.getCapabilities(), ClientCapabilities::new));
         canWatchFiles = Optional.ofNullable(params.getCapabilities())
                 .map(ClientCapabilities::getWorkspace)
                 .map(WorkspaceClientCapabilities::getDidChangeWatchedFiles)

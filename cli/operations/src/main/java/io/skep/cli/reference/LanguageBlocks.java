@@ -43,7 +43,7 @@ public final class LanguageBlocks {
             DEPENDS_ON,
             ACCEPT_WARNINGS);
 
-    private static final Schema CONDITION = Schema.of(
+    public static final Schema CONDITION = Schema.of(
             required("condition", BOOL, "An expression that must be true."),
             required("error_message", TEXT, "The message to show if the condition is false."));
 
@@ -129,7 +129,7 @@ public final class LanguageBlocks {
     private LanguageBlocks() {}
 
     /** Returns the blocks that need no provider, each with a sentence that shows its form. */
-    static List<BlockEntry> all(List<BackendType> backends) {
+    public static List<BlockEntry> all(List<BackendType> backends) {
         return List.of(
                 new BlockEntry("skep", "The topology's name and state settings: skep { ... }", settings(backends)),
                 new BlockEntry("variable", "An input, read as var.NAME: variable \"NAME\" { ... }", VARIABLE),

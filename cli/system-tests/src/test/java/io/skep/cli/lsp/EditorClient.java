@@ -67,7 +67,8 @@ public final class EditorClient implements AutoCloseable {
     private final ServerCapabilities capabilities;
     private int lastVersion;
 
-    private EditorClient(InputStream fromServer, OutputStream toServer, Future<Boolean> endedCleanly) {
+    private EditorClient(
+            InputStream fromServer, OutputStream toServer, Future<Boolean> endedCleanly, ClientCapabilities supported) {
         this.toServer = toServer;
         this.endedCleanly = endedCleanly;
         Launcher<LanguageServer> launcher = LSPLauncher.createClientLauncher(
@@ -78,7 +79,7 @@ public final class EditorClient implements AutoCloseable {
         var _ = launcher.startListening();
         server = launcher.getRemoteProxy();
         InitializeParams params = new InitializeParams();
-        params.setCapabilities(new ClientCapabilities());
+        params.setCapabilities(supported);
         capabilities = await(server.initialize(params)).getCapabilities();
         server.initialized(new InitializedParams());
     }
@@ -90,6 +91,12 @@ public final class EditorClient implements AutoCloseable {
 
     /** Starts a server in this process. */
     public static EditorClient inProcess(Map<String, String> environment, Components components) {
+        return inProcess(environment, components, new ClientCapabilities());
+    }
+
+    /** Starts a server in this process, for an editor that supports more than the least. */
+    public static EditorClient inProcess(
+            Map<String, String> environment, Components components, ClientCapabilities supported) {
         try {
             Pipe requests = Pipe.open();
             Pipe responses = Pipe.open();
@@ -112,7 +119,10 @@ public final class EditorClient implements AutoCloseable {
                 }
             });
             return new EditorClient(
-                    Channels.newInputStream(responses.source()), Channels.newOutputStream(requests.sink()), ended);
+                    Channels.newInputStream(responses.source()),
+                    Channels.newOutputStream(requests.sink()),
+                    ended,
+                    supported);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -124,7 +134,8 @@ public final class EditorClient implements AutoCloseable {
         return new EditorClient(
                 process.getInputStream(),
                 process.getOutputStream(),
-                process.onExit().thenApply(ended -> ended.exitValue() == 0));
+                process.onExit().thenApply(ended -> ended.exitValue() == 0),
+                new ClientCapabilities());
     }
 
     public LanguageServer server() {

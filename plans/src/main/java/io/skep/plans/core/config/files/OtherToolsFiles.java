@@ -112,6 +112,12 @@ final class OtherToolsFiles {
                 .orElse(true);
     }
 
+    /** Returns whether a file has a name that another tool uses, and that a topology's file is unlikely to have. */
+    static boolean isUsualName(Path file) {
+        boolean isOfTool = TOOLS.stream().anyMatch(tool -> named(tool.names()).test(file));
+        return named(NEVER_READ).test(file) || (isOfTool && !named(COMMON_NAMES).test(file));
+    }
+
     private static Predicate<Path> named(Pattern names) {
         return file -> names.matcher(String.valueOf(file.getFileName())).matches();
     }

@@ -80,6 +80,11 @@ public final class TopologyFiles {
         return Files.isDirectory(directory) ? readDirectory(directory, path + "/") : List.of();
     }
 
+    /** Returns whether an {@code .hcl} file that does not exist yet would be read, as far as its name tells. */
+    public boolean wouldRead(Path file) {
+        return name(file).endsWith(".hcl") && !isMetadata(file) && !OtherToolsFiles.isUsualName(file);
+    }
+
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
         boolean hasTerraformFiles = !terraformFiles(files).isEmpty();

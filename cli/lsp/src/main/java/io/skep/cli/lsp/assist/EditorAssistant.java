@@ -1,0 +1,131 @@
+package io.skep.cli.lsp.assist;
+
+import io.skep.cli.lsp.assist.names.BlockSchemas;
+import io.skep.cli.lsp.assist.names.FileRole;
+import io.skep.cli.lsp.assist.names.LanguageElement;
+import io.skep.cli.lsp.assist.names.NamesAtCursor;
+import io.skep.cli.lsp.assist.names.TopologySketches;
+import io.skep.cli.lsp.assist.sketch.EditorCursor;
+import io.skep.cli.lsp.assist.sketch.FileSketch;
+import io.skep.cli.lsp.document.OpenDocuments;
+import io.skep.cli.lsp.document.TextDocument;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.files.FormatTargets;
+import io.skep.plans.text.SourceFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.CompletionItem;
+import org.eclipse.lsp4j.DocumentSymbol;
+import org.eclipse.lsp4j.Hover;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.Position;
+import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.eclipse.lsp4j.TextDocumentPositionParams;
+import org.eclipse.lsp4j.TextEdit;
+
+/** Answers an editor's questions about a file. The answer is empty for a file that is not skep's or is too large. */
+public final class EditorAssistant {
+    /** The characters after which an editor should ask for completions. */
+    public static final List<String> TRIGGER_CHARACTERS = List.of(".", "\"");
+
+    private final OpenDocuments documents;
+    private final BlockSchemas schemas;
+    private final TopologySketches sketches;
+    private final ElementView view;
+
+    public EditorAssistant(List<BlockType> types, OpenDocuments documents, ClientCapabilities client) {
+        this.documents = documents;
+        this.schemas = new BlockSchemas(types);
+        this.sketches = new TopologySketches(types, documents);
+        this.view = ElementView.of(client);
+    }
+
+    public List<CompletionItem> complete(TextDocumentPositionParams params) {
+        return question(params).map(this::complete).orElse(List.of());
+    }
+
+    private List<CompletionItem> complete(AskedPlace place) {
+        Range replaced = place.wordRange();
+        if (replaced.getStart().getLine() != replaced.getEnd().getLine()) {
+            return List.of();
+        }
+        List<CompletionItem> items = new ArrayList<>();
+        for (LanguageElement element : place.names().offered()) {
+            items.add(view.completion(element, replaced, place.names().needsOnlyName()));
+        }
+        return items;
+    }
+
+    public Optional<Hover> hover(TextDocumentPositionParams params) {
+        return question(params)
+                .flatMap(place -> place.names()
+                        .written()
+                        .filter(element -> !element.detail().isEmpty())
+                        .map(element -> view.hover(element, place.wordRange())));
+    }
+
+    public List<Location> definition(TextDocumentPositionParams params) {
+        Optional<Location> declaration =
+                question(params).flatMap(place -> place.names().written()).flatMap(LanguageElement::declaration);
+        return declaration.map(this::inEditorsSpelling).stream().toList();
+    }
+
+    public List<DocumentSymbol> outline(TextDocumentIdentifier id) {
+        return ownDocument(id).map(FileSketch::of).map(FileOutline::of).orElse(List.of());
+    }
+
+    /** Returns the edits that {@code skep fmt} would make, which are none if the file does not parse. */
+    public List<TextEdit> format(TextDocumentIdentifier id) {
+        return ownDocument(id).flatMap(EditorAssistant::format).stream().toList();
+    }
+
+    private static Optional<TextEdit> format(TextDocument document) {
+        String text = document.text();
+        return FormatTargets.format(new SourceFile(document.path().toString(), text))
+                .formatted()
+                .filter(formatted -> !formatted.equals(text))
+                .map(formatted -> new TextEdit(document.rangeOf(0, text.length()), formatted));
+    }
+
+    /** The place that a question is about. */
+    private record AskedPlace(TextDocument document, NamesAtCursor names) {
+        Range wordRange() {
+            return document.rangeOf(names.word().start(), names.word().end());
+        }
+    }
+
+    private Optional<AskedPlace> question(TextDocumentPositionParams params) {
+        Optional<TextDocument> found = document(params.getTextDocument());
+        Optional<FileRole> role = found.map(TextDocument::path).flatMap(sketches::roleOf);
+        if (found.isEmpty() || role.isEmpty()) {
+            return Optional.empty();
+        }
+        TextDocument document = found.get();
+        Position position = params.getPosition();
+        int offset = document.offsetOf(position);
+        // The protocol allows a character beyond the end of its line, but no line beyond the end of the file.
+        if (document.positionOf(offset).getLine() != position.getLine()) {
+            return Optional.empty();
+        }
+        return EditorCursor.at(FileSketch.of(document), offset)
+                .map(cursor -> new NamesAtCursor(schemas, sketches, document.path(), role.get(), cursor))
+                .map(names -> new AskedPlace(document, names));
+    }
+
+    private Optional<TextDocument> document(TextDocumentIdentifier id) {
+        return OpenDocuments.pathOf(id.getUri()).flatMap(documents::find);
+    }
+
+    private Optional<TextDocument> ownDocument(TextDocumentIdentifier id) {
+        return document(id).filter(document -> sketches.roleOf(document.path()).isPresent());
+    }
+
+    private Location inEditorsSpelling(Location location) {
+        String uri =
+                OpenDocuments.pathOf(location.getUri()).map(documents::uriOf).orElse(location.getUri());
+        return new Location(uri, location.getRange());
+    }
+}

@@ -1,0 +1,120 @@
+package io.skep.cli.lsp.assist.names;
+
+import io.skep.cli.lsp.assist.sketch.BlockSketch;
+import io.skep.cli.lsp.assist.sketch.FieldSketch;
+import io.skep.cli.lsp.assist.sketch.FileSketch;
+import io.skep.cli.lsp.assist.sketch.WordSketch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eclipse.lsp4j.CompletionItemKind;
+import org.eclipse.lsp4j.Location;
+
+/**
+ * The files of a topology or a module, as the editor has them.
+ *
+ * @param isShipped whether the files are inside skep, where an editor cannot open them
+ */
+record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
+
+    /** Matches either flag, unless it is set to a plain {@code false}. */
+    private static final Pattern SECRET_FLAG = Pattern.compile("\\b(sensitive|ephemeral)\\b(?! *= *false *[\\r\\n#}])");
+
+    /** A top-level block, and the file that has it. */
+    record BlockInFile(FileSketch file, BlockSketch block) {}
+
+    List<BlockInFile> blocks(String type) {
+        List<BlockInFile> blocks = new ArrayList<>();
+        for (FileSketch file : files) {
+            file.blocks(type).forEach(block -> blocks.add(new BlockInFile(file, block)));
+        }
+        return blocks;
+    }
+
+    /** Returns the blocks of a type whose first label has been typed. */
+    List<BlockInFile> labeledBlocks(String type) {
+        return blocks(type).stream()
+                .filter(found -> !found.block().label().isEmpty())
+                .toList();
+    }
+
+    Optional<BlockSketch> block(String type, String label) {
+        return blocks(type).stream()
+                .map(BlockInFile::block)
+                .filter(block -> block.label().equals(label))
+                .findFirst();
+    }
+
+    List<LanguageElement> variables() {
+        return labeledBlocks("variable").stream().map(this::variable).toList();
+    }
+
+    List<LanguageElement> outputs() {
+        return labeledBlocks("output").stream()
+                .map(output -> declared(output, "output", description(output.block())))
+                .toList();
+    }
+
+    /** Returns the local values. Their expressions are never shown, because one may hold a secret. */
+    List<LanguageElement> locals() {
+        List<LanguageElement> locals = new ArrayList<>();
+        for (BlockInFile found : blocks("locals")) {
+            for (FieldSketch local : found.block().fields()) {
+                locals.add(LanguageElement.of(local.name().text(), CompletionItemKind.Variable, "local value")
+                        .declaredAt(locate(found.file(), local.name())));
+            }
+        }
+        return locals;
+    }
+
+    /** Returns the element that a block declares with its last label, or with its type if it has none. */
+    LanguageElement declared(BlockInFile found, String detail, String... documentation) {
+        BlockSketch block = found.block();
+        WordSketch name =
+                block.labels().isEmpty() ? block.name() : block.labels().getLast();
+        return LanguageElement.of(name.text(), CompletionItemKind.Variable, detail, documentation)
+                .declaredAt(locate(found.file(), name));
+    }
+
+    /** Returns the start of the main file, or else of the first. */
+    Optional<Location> start() {
+        return files.stream()
+                .filter(file -> file.document().path().endsWith("main.hcl"))
+                .findFirst()
+                .or(() -> files.stream().findFirst())
+                .flatMap(file -> locate(file, new WordSketch("", 0, 0)));
+    }
+
+    private Optional<Location> locate(FileSketch file, WordSketch word) {
+        return isShipped ? Optional.empty() : Optional.of(file.locationOf(word));
+    }
+
+    private LanguageElement variable(BlockInFile variable) {
+        BlockSketch block = variable.block();
+        boolean maySetSecret = maySetSecret(variable);
+        String type = block.field("type").map(FieldSketch::value).orElse("any");
+        // A type can have defaults too, so object({ password = optional(string, "...") }) is cut to its first word.
+        String shownType = maySetSecret && !type.matches("[a-z()]*") ? type.replaceFirst("(?s)[^a-z].*", "") : type;
+        String defaultValue = block.field("default")
+                .map(field -> maySetSecret ? "Optional." : "Default: " + field.value())
+                .orElse("Required.");
+        return declared(variable, shownType, description(block), defaultValue);
+    }
+
+    /** While a file is half typed, its {@code sensitive} may be incomplete, or outside the block that it was meant for. */
+    private static boolean maySetSecret(BlockInFile variable) {
+        BlockSketch block = variable.block();
+        String text = variable.file().document().text().substring(block.name().start(), block.end());
+        boolean mentionsFlag = SECRET_FLAG.matcher(text).find();
+        return mentionsFlag || !variable.file().isBalanced();
+    }
+
+    private static String description(BlockSketch block) {
+        return block.field("description")
+                .flatMap(FieldSketch::literalText)
+                .orElse("")
+                .strip();
+    }
+}

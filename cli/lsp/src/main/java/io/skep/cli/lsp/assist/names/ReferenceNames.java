@@ -1,0 +1,173 @@
+package io.skep.cli.lsp.assist.names;
+
+import io.skep.cli.lsp.assist.names.ModuleSketch.BlockInFile;
+import io.skep.cli.lsp.assist.sketch.BlockSketch;
+import io.skep.cli.lsp.assist.sketch.CursorTarget.OnReference;
+import io.skep.cli.lsp.assist.sketch.FieldSketch;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.files.TopologyShapes;
+import io.skep.plans.schema.Nested;
+import io.skep.plans.text.value.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.eclipse.lsp4j.CompletionItemKind;
+
+/** The names that an expression can use in some block: what starts a reference, and what can follow a dot. */
+final class ReferenceNames {
+    private static final List<String> KEY_AND_VALUE = List.of("key", "value");
+    private static final List<String> PATHS = List.of("module", "root", "topology", "cwd");
+
+    private final BlockSchemas schemas;
+    private final TopologySketches sketches;
+    private final ModuleSketch module;
+
+    /** The names whose members are fixed, such as {@code each}, with those members. */
+    private final Map<String, List<LanguageElement>> bound = new TreeMap<>();
+
+    ReferenceNames(
+            BlockSchemas schemas,
+            TopologySketches sketches,
+            ModuleSketch module,
+            FileRole role,
+            List<BlockSketch> blocks) {
+        this.schemas = schemas;
+        this.sketches = sketches;
+        this.module = module;
+        bound.put("var", module.variables());
+        bound.put("local", module.locals());
+        bind("path", PATHS);
+        bind("skep", List.of("workspace"));
+        if (role == FileRole.TEST) {
+            bound.put("output", module.outputs());
+            bind("world", List.of("hosts"));
+            bind("plan", List.of());
+        } else if (!blocks.isEmpty()) {
+            bindNamesOf(blocks);
+        }
+    }
+
+    private void bindNamesOf(List<BlockSketch> blocks) {
+        BlockSketch outermost = blocks.getFirst();
+        outermost.field("for_each").ifPresent(_ -> bind("each", KEY_AND_VALUE));
+        outermost.field("count").ifPresent(_ -> bind("count", List.of("index")));
+        Optional<BlockType> type = schemas.type(outermost.name().text());
+        type.map(BlockType::names)
+                .orElse(Map.of())
+                .forEach((name, value) -> bind(
+                        name,
+                        value instanceof Value.Entries entries
+                                ? entries.entries().keySet()
+                                : List.of()));
+        for (BlockSketch block : blocks) {
+            if (block.isNamed(TopologyShapes.DYNAMIC)) {
+                bind(block.field("iterator").map(FieldSketch::value).orElse(block.label()), KEY_AND_VALUE);
+            } else if (block.isNamed("postcondition")) {
+                type.ifPresent(own -> bound.put("self", attributesOf(own)));
+            }
+        }
+    }
+
+    private void bind(String root, Collection<String> members) {
+        bound.put(
+                root,
+                members.stream()
+                        .map(member -> LanguageElement.of(member, CompletionItemKind.Property, "attribute of " + root))
+                        .toList());
+    }
+
+    /** Returns what can start a reference. */
+    List<LanguageElement> roots() {
+        SortedSet<String> groups = new TreeSet<>(bound.keySet());
+        List<LanguageElement> roots = new ArrayList<>();
+        for (BlockType type : schemas.types()) {
+            for (BlockInFile found : module.blocks(type.name())) {
+                if (type.hasLabel()) {
+                    groups.add(type.name());
+                } else {
+                    roots.add(module.declared(found, type.name()));
+                }
+            }
+        }
+        Stream.of("module", "data")
+                .filter(type -> !module.blocks(type).isEmpty())
+                .forEach(groups::add);
+        module.labeledBlocks("resource")
+                .forEach(found -> groups.add(found.block().label()));
+        groups.forEach(name -> roots.add(LanguageElement.of(name, CompletionItemKind.Module, "")));
+        return roots;
+    }
+
+    /** Returns what can follow the qualifiers of a reference, of which there is at least one. */
+    List<LanguageElement> membersAfter(OnReference reference) {
+        String root = reference.qualifiers().getFirst();
+        List<String> rest =
+                reference.qualifiers().subList(1, reference.qualifiers().size());
+        if (bound.containsKey(root)) {
+            return rest.isEmpty() ? bound.get(root) : List.of();
+        }
+        Optional<BlockType> type = schemas.type(root);
+        if (type.isPresent() && !type.get().hasLabel()) {
+            return rest.isEmpty() ? attributesOf(type.get()) : List.of();
+        }
+        if (type.isEmpty() && !root.equals("module")) {
+            return root.equals("data")
+                    ? providerNames("data", rest)
+                    : providerNames("resource", reference.qualifiers());
+        }
+        if (rest.isEmpty()) {
+            return module.labeledBlocks(root).stream()
+                    .map(found -> module.declared(found, root))
+                    .toList();
+        }
+        return module.block(root, rest.getFirst())
+                .filter(block -> rest.size() == 1 && (reference.isIndexed() || !isRepeated(block)))
+                .map(block -> type.map(ReferenceNames::attributesOf).orElseGet(() -> outputsOf(block)))
+                .orElse(List.of());
+    }
+
+    private static boolean isRepeated(BlockSketch block) {
+        return block.field("for_each").isPresent() || block.field("count").isPresent();
+    }
+
+    private List<LanguageElement> outputsOf(BlockSketch call) {
+        return sketches.calledBy(call, module).map(ModuleSketch::outputs).orElse(List.of());
+    }
+
+    /** Returns the types of a provider's blocks if the path is empty, or the names of the blocks of one type. */
+    private List<LanguageElement> providerNames(String keyword, List<String> path) {
+        List<LanguageElement> names = new ArrayList<>();
+        for (BlockInFile found : module.labeledBlocks(keyword)) {
+            String type = found.block().label();
+            if (path.isEmpty()) {
+                names.add(LanguageElement.of(type, CompletionItemKind.Module, ""));
+            } else if (path.equals(List.of(type))) {
+                names.add(module.declared(found, type));
+            }
+        }
+        return names;
+    }
+
+    private static List<LanguageElement> attributesOf(BlockType type) {
+        List<LanguageElement> attributes = new ArrayList<>();
+        type.schema().attributes().forEach(attribute -> attributes.add(SchemaElements.attribute(attribute, true)));
+        for (Nested nested : type.schema().blocks()) {
+            attributes.add(LanguageElement.of(nested.name(), CompletionItemKind.Property, "block"));
+        }
+        List<String> outputs = new ArrayList<>(type.outputs());
+        outputs.add("name");
+        if (type instanceof BlockType.Composite composite) {
+            outputs.addAll(new TreeSet<>(composite.sections().values()));
+        }
+        for (String output : outputs) {
+            attributes.add(LanguageElement.of(output, CompletionItemKind.Property, "attribute of " + type.name()));
+        }
+        return attributes;
+    }
+}

@@ -1,0 +1,184 @@
+package io.skep.cli.lsp.assist.sketch;
+
+import io.skep.cli.lsp.assist.sketch.CursorTarget.OnReference;
+import io.skep.cli.lsp.assist.sketch.CursorTarget.OnString;
+import io.skep.plans.hcl.lexer.Token;
+import io.skep.plans.hcl.lexer.TokenKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what the cursor is on in the value of a field, from the tokens before it. */
+final class ValueScanner {
+    private final String text;
+    private final FieldSketch field;
+    private final List<Token> tokens;
+    private final int offset;
+
+    ValueScanner(String text, FieldSketch field, int offset) {
+        this.text = text;
+        this.field = field;
+        this.tokens = field.tokens();
+        this.offset = offset;
+    }
+
+    Optional<CursorTarget> target() {
+        int next = firstTokenNotPassed();
+        if (next == 0) {
+            return Optional.empty();
+        }
+        Deque<Integer> open = openBefore(next);
+        TokenKind innermost = open.isEmpty() ? TokenKind.ASSIGN : kindAt(open.getFirst());
+        return switch (innermost) {
+            case HEREDOC_OPEN -> Optional.empty();
+            case QUOTE_OPEN -> plainString(open.pop(), open);
+            case BRACE_OPEN -> isObjectKey(open.getFirst(), next) ? Optional.empty() : reference(next, open);
+            default -> reference(next, open);
+        };
+    }
+
+    /** A name that ends at the cursor is still being typed. An empty token is one that the lexer made up to close a string. */
+    private int firstTokenNotPassed() {
+        for (int index = 0; index < tokens.size(); index++) {
+            Token token = tokens.get(index);
+            boolean mayGrow = token.kind() == TokenKind.NAME || token.start() == token.end();
+            if (token.end() > offset || (token.end() == offset && mayGrow)) {
+                return index;
+            }
+        }
+        return tokens.size();
+    }
+
+    /** Returns the indexes of the opening tokens that are not closed before an index, innermost first. */
+    private Deque<Integer> openBefore(int limit) {
+        Deque<Integer> open = new ArrayDeque<>();
+        for (int index = 0; index < limit; index++) {
+            if (kindAt(index).isOpening()) {
+                open.push(index);
+            } else if (kindAt(index).isClosing()) {
+                open.poll();
+            }
+        }
+        return open;
+    }
+
+    private Optional<CursorTarget> plainString(int quote, Deque<Integer> open) {
+        int closing = kindAt(quote + 1) == TokenKind.TEXT ? quote + 2 : quote + 1;
+        if (kindAt(closing) != TokenKind.QUOTE_CLOSE || !startsValue(quote, open)) {
+            return Optional.empty();
+        }
+        int start = tokens.get(quote).end();
+        // An unclosed string runs to the end of the line, which completing it must not replace.
+        int end = textAt(closing).isEmpty() ? offset : tokens.get(closing).start();
+        return Optional.of(new OnString(new WordSketch(text.substring(start, end), start, end), field));
+    }
+
+    private boolean startsValue(int index, Deque<Integer> open) {
+        int previous = index - 1;
+        while (kindAt(previous) == TokenKind.NEWLINE) {
+            previous--;
+        }
+        boolean isInOuterList = open.size() == 1 && open.getFirst() == 1 && kindAt(1) == TokenKind.BRACKET_OPEN;
+        return previous == 0 || (isInOuterList && (previous == 1 || kindAt(previous) == TokenKind.COMMA));
+    }
+
+    private boolean isObjectKey(int brace, int index) {
+        int first = brace + 1;
+        while (kindAt(first) == TokenKind.NEWLINE) {
+            first++;
+        }
+        boolean startsEntry =
+                index - 1 == brace || kindAt(index - 1) == TokenKind.NEWLINE || kindAt(index - 1) == TokenKind.COMMA;
+        return startsEntry && !textAt(first).equals("for");
+    }
+
+    private Optional<CursorTarget> reference(int index, Deque<Integer> open) {
+        boolean isOnName = kindAt(index) == TokenKind.NAME && tokens.get(index).start() <= offset;
+        if (!isOnName && followsOperand(index)) {
+            return Optional.empty();
+        }
+        WordSketch word = isOnName
+                ? new WordSketch(
+                        textAt(index),
+                        tokens.get(index).start(),
+                        tokens.get(index).end())
+                : WordSketch.emptyAt(offset);
+        boolean isIndexed = kindAt(index - 1) == TokenKind.DOT && kindAt(index - 2) != TokenKind.NAME;
+        boolean isCalled = isOnName && kindAt(index + 1) == TokenKind.PARENTHESIS_OPEN;
+        return qualifiersBefore(index)
+                .map(qualifiers -> new OnReference(
+                        word,
+                        field,
+                        qualifiers,
+                        isIndexed,
+                        isCalled,
+                        startsValue(index, open),
+                        loopVariablesBefore(index)));
+    }
+
+    private boolean followsOperand(int index) {
+        TokenKind previous = kindAt(index - 1);
+        boolean isKeyword = List.of("in", "if").contains(textAt(index - 1));
+        return previous.isClosing() || previous == TokenKind.NUMBER || (previous == TokenKind.NAME && !isKeyword);
+    }
+
+    /** Walks back over {@code host.web[0].} to its names. Returns empty if it starts with no name, as in {@code f().}. */
+    private Optional<List<String>> qualifiersBefore(int wordIndex) {
+        Deque<String> names = new ArrayDeque<>();
+        int index = wordIndex - 1;
+        while (kindAt(index) == TokenKind.DOT) {
+            index = skipIndexesBackward(index - 1);
+            if (kindAt(index) != TokenKind.NAME) {
+                return Optional.empty();
+            }
+            names.addFirst(textAt(index));
+            index--;
+        }
+        return Optional.of(List.copyOf(names));
+    }
+
+    /** Skips any of {@code [key]}, {@code .0} and {@code .*} that end at an index. */
+    private int skipIndexesBackward(int last) {
+        int index = last;
+        int depth = 0;
+        while (index > 0) {
+            boolean isDottedIndex = kindAt(index - 1) == TokenKind.DOT && kindAt(index) != TokenKind.NAME;
+            if (kindAt(index) == TokenKind.BRACKET_CLOSE) {
+                depth++;
+            } else if (depth > 0) {
+                depth -= kindAt(index) == TokenKind.BRACKET_OPEN ? 1 : 0;
+            } else if (isDottedIndex) {
+                index--;
+            } else {
+                break;
+            }
+            index--;
+        }
+        return index;
+    }
+
+    private List<String> loopVariablesBefore(int limit) {
+        List<String> names = new ArrayList<>();
+        for (int index = 0; index + 1 < limit; index++) {
+            if (kindAt(index) == TokenKind.NAME && textAt(index).equals("for") && kindAt(index + 1) == TokenKind.NAME) {
+                names.add(textAt(index + 1));
+                if (kindAt(index + 2) == TokenKind.COMMA && kindAt(index + 3) == TokenKind.NAME) {
+                    names.add(textAt(index + 3));
+                }
+            }
+        }
+        return names;
+    }
+
+    private TokenKind kindAt(int index) {
+        return index >= 0 && index < tokens.size() ? tokens.get(index).kind() : TokenKind.END;
+    }
+
+    private String textAt(int index) {
+        return kindAt(index) == TokenKind.END
+                ? ""
+                : text.substring(tokens.get(index).start(), tokens.get(index).end());
+    }
+}
