@@ -57,11 +57,13 @@ if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then
     esac
 fi
 
-# -Xlog: a stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
+# -Xlog and DisplayVMOutputToStderr: the JVM's own messages would go to standard output, and corrupt JSON and the language
+# server's protocol. A stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
 # ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
 set -f
 # shellcheck disable=SC2086 # skep_compiler and SKEP_JAVA_OPTS are lists of options
-exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} -Xlog:aot*=off -Xlog:cds*=off \
+exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} \
+    -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr -XX:+DisplayVMOutputToStderr \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching \
     -XX:+UseSerialGC -XX:+UseCompactObjectHeaders $skep_compiler -XX:-UsePerfData -Xss128m \
     ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
