@@ -33,6 +33,7 @@ prepare_lab() {
     ready_state_servers
     ready_reference_cli
     ready_promtool
+    ready_neovim
     command -v curl >/dev/null 2>&1 || install_packages "curl, which fetches the quickstart's page," curl
     export DOCKER_HOST=${DOCKER_HOST:-${local_engine:?}}
     export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_CHECKS_DISABLE=true
@@ -45,13 +46,14 @@ unpack_conda_program() {
     unpack_conda_path "$1" "$2" "$3" "$4" "bin/$5"
 }
 
-# unpack_conda_path PACKAGE SHA256 SIZE DIRECTORY PATH: replaces DIRECTORY/PATH with that file or directory of a package of conda-forge.
+# unpack_conda_path PACKAGE SHA256 SIZE DIRECTORY PATH...: replaces each DIRECTORY/PATH with that file or directory of a package of conda-forge.
 unpack_conda_path() {
-    local package=$1 sha256=$2 size=$3 directory=$4 path=$5 tool
+    local package=$1 sha256=$2 size=$3 directory=$4 path tool
     local url=${SKEP_CONDA_FORGE:-https://conda.anaconda.org/conda-forge}/linux-64/$package.conda
     [ ! -e "$directory/$package" ] || return 0
+    for path in "${@:5}"; do rm -rf "${directory:?}/$path"; done
     # The marks of other versions go too, because their files do.
-    rm -rf "${directory:?}/$path" "$directory/${package%-*-*}"-*
+    rm -f "$directory/${package%-*-*}"-*
     mkdir -p "$directory"
     for tool in curl unzip zstd; do
         command -v "$tool" >/dev/null 2>&1 || install_packages "A tool that downloads or unpacks $package" "$tool" ca-certificates
@@ -60,7 +62,7 @@ unpack_conda_path() {
     curl --fail --location --silent --show-error --retry 3 --output "$directory/download" "$url" ||
         stop "cannot download $url. Run the command again."
     [ "$(sha256sum <"$directory/download" | cut -d ' ' -f 1)" = "$sha256" ] || stop "the checksum of $url is not $sha256."
-    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" "$path" ||
+    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" "${@:5}" ||
         stop "cannot unpack $directory/download."
     rm "$directory/download"
     touch "$directory/$package"
@@ -88,6 +90,36 @@ ready_workflow_linter() {
         mkdir -p "$directory/bin"
         ln -sf "$(command -v actionlint)" "$directory/bin/actionlint"
     fi
+}
+
+# Neovim, in which the language server is tested with the guide's configuration. Debian's is too old for that configuration.
+ready_neovim() {
+    local directory=${home:?}/target/neovim
+    if [ "$(uname -sm)" != "Linux x86_64" ]; then
+        command -v nvim >/dev/null 2>&1 || stop "the tests need nvim. Install Neovim 0.11 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v nvim)" "$directory/bin/nvim"
+        return
+    fi
+    unpack_conda_path nvim-0.12.2-h6367a8b_0 9bdc7b6265f5fcb42f6438fe47e7f65b8d15471fa97e54b025d9551627f69ecf "9 MB" "$directory" \
+        bin/nvim lib/nvim share/nvim
+    # The libraries that it is linked with.
+    unpack_conda_path libiconv-1.18-h0cb94f2_3 f943117edb9cd4d9c61cc972eee5a34291dc55ea7a6e9e38da104995841cbcb6 "1 MB" "$directory" \
+        lib/libiconv.so.2{,.7.0}
+    unpack_conda_path libtree-sitter-0.25.9-h280c20c_0 de4133900552a22fb1d8f5de690b15f784d2bbd7cdd967ad282bd34c965124bf "0.2 MB" "$directory" \
+        lib/libtree-sitter.so.0.25
+    unpack_conda_path libutf8proc-2.11.3-hfe17d71_0 ecbf4b7520296ed580498dc66a72508b8a79da5126e1d6dc650a7087171288f9 "0.1 MB" "$directory" \
+        lib/libutf8proc.so.3{,.2.3}
+    unpack_conda_path libuv-1.52.1-h280c20c_1 67761d0206f84140047a367eaf9befe03a7e157a29ee25aee0047b40801cc6b6 "0.4 MB" "$directory" \
+        lib/libuv.so.1{,.0.0}
+    unpack_conda_path lua-lpeg-1.1.0-h280c20c_5 69e2c8bbb0658d9263bcb0918e6c8c980e5bfe7cba0a6f23ca7a3289eaaccb1b "0.1 MB" "$directory" \
+        lib/liblpeg.so lib/lua/5.1/lpeg.so
+    unpack_conda_path luajit-openresty-2.1_20260415-h280c20c_0 2dc94a6b8422fe7c177879289a8641e8d72861e9a56292a4f4b1929f753a7ce3 "2 MB" "$directory" \
+        lib/libluajit-5.1.so.2{,.1.1776221388}
+    unpack_conda_path luv-1.51.0-h73b1eb8_1 bc95e669dfa07b1dd0b8d7854e07bbf1c33cf6533286e41e15b3e8848a6f246d "0.1 MB" "$directory" \
+        lib/libluv.so.1{,.51.0}
+    unpack_conda_path unibilium-2.1.2-h280c20c_1 50fc6a090d17fe872871d8ec9a9a8dfd2b890a30938b3ffa9a8d4eb283cbf81a "0.1 MB" "$directory" \
+        lib/libunibilium.so..
 }
 
 # SeaweedFS, a real S3 server.
@@ -167,9 +199,9 @@ ready_name_server() {
 
 ready_node() {
     { command -v node && command -v npm; } >/dev/null 2>&1 ||
-        install_packages "Node.js, with which the scripts of skep ui are checked," nodejs npm
+        install_packages "Node.js, with which the scripts of skep ui and the VS Code extension are checked and packed," nodejs npm
     [ "$(node -p 'parseInt(process.versions.node) >= 18')" = true ] ||
-        stop "Node.js $(node --version) is too old to check the scripts of skep ui. Put version 18 or later first on the PATH."
+        stop "Node.js $(node --version) is too old for the tools that check and pack JavaScript. Put version 18 or later first on the PATH."
 }
 
 ready_browser() {
@@ -234,7 +266,10 @@ prepare_area() {
         ready_virtual_machines
         bin/cloud-image.sh trixie target/images >/dev/null
         ;;
-    packages) bin/package.sh target/packages all ;;
+    packages)
+        ready_node
+        bin/package.sh target/packages all
+        ;;
     esac
 }
 

@@ -1,4 +1,4 @@
-// Paths are relative to cli/ui, from where bin/lint-ui.sh runs ESLint.
+// Paths are relative to cli, from where bin/lint-js.sh runs ESLint.
 import js from "@eslint/js";
 import globals from "globals";
 
@@ -6,8 +6,9 @@ const MARKUP_SINKS = ["innerHTML", "outerHTML", "insertAdjacentHTML", "setHTMLUn
 
 export default [
   js.configs.recommended,
+  { files: ["ui/**/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["lsp/vscode/*.js"], languageOptions: { sourceType: "commonjs", globals: globals.node } },
   {
-    languageOptions: { globals: globals.browser },
     linterOptions: { reportUnusedDisableDirectives: "error" },
     rules: {
       eqeqeq: "error",
