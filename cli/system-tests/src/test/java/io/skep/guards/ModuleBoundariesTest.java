@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.text.Inspection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The allowed dependencies: {@code cli -> {drivers, provision, swarm} -> plans}, and the layers inside the modules. */
 class ModuleBoundariesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli"})
+    @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli", "cli.lsp"})
     void every_module_is_checked(String module) {
         assertThat(ProductionClasses.ALL).anyMatch(type -> type.getName().startsWith("io.skep." + module));
     }
@@ -96,6 +97,42 @@ class ModuleBoundariesTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("net.schmizz..", "com.hierynomus..")
                 .check(ProductionClasses.ALL);
+    }
+
+    @Test
+    void nothing_outside_the_language_server_depends_on_it_or_on_lsp4j() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.skep.cli.lsp..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.skep.cli.lsp..", "org.eclipse.lsp4j..")
+                .check(ProductionClasses.ALL);
+    }
+
+    @Test
+    void the_language_server_uses_no_library_that_its_class_loader_lacks() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.skep.cli.lsp..")
+                .should()
+                .dependOnClassesThat()
+                .resideOutsideOfPackages("java..", "io.skep..", "org.eclipse.lsp4j..", "org.jspecify..", "")
+                .check(ProductionClasses.ALL);
+    }
+
+    @Test
+    void whatever_starts_a_process_refuses_during_an_inspection() {
+        assertThat(ProductionClasses.ALL.stream()
+                        .filter(type -> type.getMethodCallsFromSelf().stream()
+                                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(ProcessBuilder.class)
+                                        && call.getName().equals("start")))
+                        .filter(type -> type.getMethodCallsFromSelf().stream()
+                                .noneMatch(call -> call.getTargetOwner().isEquivalentTo(Inspection.class)
+                                        && call.getName().equals("refuse")))
+                        .map(type -> type.getSimpleName()))
+                .as("only commands, which no topology reaches, may leave out Inspection.refuse")
+                .containsExactlyInAnyOrder("SshCommand", "SshArguments");
     }
 
     private static void forbid(String from, String to) {

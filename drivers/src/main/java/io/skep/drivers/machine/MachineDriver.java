@@ -15,6 +15,7 @@ import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -67,14 +68,14 @@ public final class MachineDriver implements Driver, PowerControl {
 
     /**
      * Validates the options against the plugin's flags. A missing plugin is reported only by apply, because reading the
-     * topology must not require it.
+     * topology must not require it. An inspection starts no plugin.
      */
     @Override
     public List<String> problems(Entries configured) {
         MachineSettings settings = MachineSettings.of(configured);
         Optional<String> plugin = settings.plugin().filter(plugins::isInstalled);
         try {
-            return plugin.isEmpty() ? List.of() : settings.validate(flagsOf(plugin.get()));
+            return plugin.isEmpty() || Inspection.isActive() ? List.of() : settings.validate(flagsOf(plugin.get()));
         } catch (RemoteException e) {
             return List.of(e.getMessage() + ".");
         } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package io.skep.drivers.machine;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.File;
@@ -70,6 +71,7 @@ record PluginExecutables(String searchPath) implements Plugins {
 
     @Override
     public Plugin start(String name, Consumer<String> progress) throws RemoteException, InterruptedException {
+        Inspection.refuse("start a process");
         Path program = findExecutable(name)
                 .orElseThrow(() -> new RemoteException(
                         "Cannot find docker-machine-driver-" + name + " on the PATH"

@@ -41,7 +41,8 @@ record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path
     /** Loads a driver. Returns empty if no driver has that name. */
     Optional<Driver> load(String name) {
         Path userDriver = userDirectory.resolve(name);
-        if (Files.isDirectory(userDriver)) {
+        // A name such as ../x would load code from wherever a topology says.
+        if (LocalDirectory.subdirectoryNames(userDirectory).contains(name)) {
             return Optional.of(IsolatedDriverLoader.load(name, userDriver));
         }
         if (!bundled.contains(name)) {

@@ -4,6 +4,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 
 /** Marks a diagnostic that other code acts on, so that its wording is free to change. A saved plan does not keep the mark. */
 public enum DiagnosticKind implements Diagnostic.Extra {
+    /** A value is needed that is unknown. In an inspection, that may be only because nothing runs. */
+    VALUE_UNKNOWN,
+
     /** The plan would store a secret in full, and the state is not encrypted. */
     ENCRYPTION_REQUIRED,
     /** The schema of a block's provider could not be loaded. */

@@ -2,6 +2,7 @@ package io.skep.plans.http;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.text.Inspection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -73,6 +74,7 @@ public final class JdkHttpTransport implements HttpTransport {
     /** Sends a request and passes the response body to a handler, for instance to stream it. */
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {
+        Inspection.refuse("send a request");
         HttpRequest timedRequest = requestTimeout
                 .map(timeout -> HttpRequest.newBuilder(request, (_, _) -> true)
                         .timeout(timeout)

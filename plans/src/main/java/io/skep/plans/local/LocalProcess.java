@@ -3,6 +3,7 @@ package io.skep.plans.local;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.Wording;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -88,6 +89,7 @@ public record LocalProcess(
     }
 
     private CommandResult runProcess(ProcessBuilder builder) throws IOException, InterruptedException {
+        Inspection.refuse("start a process");
         directory.ifPresent(path -> builder.directory(path.toFile()));
         Process process = builder.start();
         try {

@@ -1,12 +1,10 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.core.config.ProviderCatalog;
-import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.provider.install.ProviderPackage;
 import io.skep.plans.provider.install.ProviderPackages;
 import io.skep.plans.provider.install.ProviderSource;
@@ -149,9 +147,7 @@ public final class InstalledProviders implements Providers {
                 found.executable(),
                 directory,
                 variables,
-                HomeDirectory.cacheDirectory(environment)
-                        .resolve("provider-schemas")
-                        .resolve(Sha256.hex(found.hash())),
+                CachedProviders.schemaFile(environment, found.hash()),
                 timeout.orElse(TimeLimits.scale(READ_TIMEOUT)),
                 timeout.orElse(TimeLimits.scale(Duration.ofHours(3))),
                 redactor::registerSuspect,

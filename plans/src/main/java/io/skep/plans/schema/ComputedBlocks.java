@@ -1,5 +1,6 @@
 package io.skep.plans.schema;
 
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
@@ -73,7 +74,8 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
                         attribute.expression().range())
                 .withHint("Write " + attribute.name() + " \""
                         + (attribute.expression() instanceof Literal.Text label ? label.value() : "...")
-                        + "\" { ... }, or " + attribute.name() + " = { (key) = { ... } } if the label is computed."));
+                        + "\" { ... }, or " + attribute.name() + " = { (key) = { ... } } if the label is computed.")
+                .with(OpaqueValues.containsUnknown(value.get()) ? List.of(DiagnosticKind.VALUE_UNKNOWN) : List.of()));
         return Optional.empty();
     }
 

@@ -17,11 +17,11 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Documents;
-import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,15 +89,22 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         TreeMap<String, Path> found = new TreeMap<>();
         for (Path searchDirectory :
                 List.of(directory, directory.resolve(testDirectory).normalize())) {
-            for (Path file : LocalDirectory.list(searchDirectory)) {
-                if (FILE_NAME.matcher(file.toString()).matches()
-                        && Files.isRegularFile(file)
-                        && !TopologyFiles.isMetadata(file)) {
+            for (Path file : list(searchDirectory)) {
+                if (FILE_NAME.matcher(file.toString()).matches() && !TopologyFiles.isMetadata(file)) {
+
                     found.put(directory.relativize(file).toString(), file);
                 }
             }
         }
         return found;
+    }
+
+    private static List<Path> list(Path directory) {
+        try {
+            return Inspection.isDirectory(directory) ? Inspection.filesIn(directory) : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the directory " + directory, e);
+        }
     }
 
     private static SortedMap<String, Path> select(SortedMap<String, Path> found, Collection<String> filters) {

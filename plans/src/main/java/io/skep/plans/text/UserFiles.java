@@ -2,6 +2,7 @@ package io.skep.plans.text;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -18,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads and decodes the files that users write: UTF-8, or UTF-16 with a byte order mark. Line endings are preserved. */
 public final class UserFiles {
@@ -57,7 +59,9 @@ public final class UserFiles {
 
     /** Reads a file or pipe. Fails as soon as it exceeds the size limit. */
     public static byte[] readBytes(Path file) throws IOException {
-        try (InputStream input = Files.newInputStream(file)) {
+        Optional<byte[]> unsaved = Inspection.unsavedContent(file);
+        try (InputStream input =
+                unsaved.isPresent() ? new ByteArrayInputStream(unsaved.get()) : Files.newInputStream(file)) {
             return readBytes(input);
         }
     }

@@ -4,6 +4,8 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.DiagnosticKind;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
@@ -105,10 +107,11 @@ public final class SettingBlock implements BlockType {
         if (OpaqueValues.containsUnknown(hosts)
                 && OpaqueValues.origins(List.of(hosts)).stream().noneMatch(Value.Origin::isFromProvider)) {
             block.diagnostics()
-                    .error(
-                            "Invalid " + name(),
-                            "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.",
-                            block.range());
+                    .add(Diagnostic.error(
+                                    "Invalid " + name(),
+                                    "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.",
+                                    block.range())
+                            .with(DiagnosticKind.VALUE_UNKNOWN));
         }
         if (block.diagnostics().hasErrors()) {
             return List.of(resource(block, spec));

@@ -2,6 +2,7 @@ package io.skep.swarm.compose;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
@@ -82,6 +83,7 @@ public final class ComposeReader {
         return sensitive.stream()
                 .filter(name ->
                         !namesInEnvFiles.contains(name) && variables.text(name).isEmpty())
+                .filter(_ -> !Inspection.leavesUnknown())
                 .distinct()
                 .toList();
     }

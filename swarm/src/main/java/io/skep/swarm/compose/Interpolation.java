@@ -1,5 +1,7 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.text.Inspection;
+import io.skep.plans.text.value.OpaqueValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +149,9 @@ final class Interpolation {
             case '-' -> value.isPresent() ? value.get() : interpolateLeniently(operand);
             case '+' -> value.isPresent() ? interpolateLeniently(operand) : "";
             default -> {
-                if (value.isEmpty()) {
+                if (value.isEmpty() && Inspection.leavesUnknown()) {
+                    yield unknowns.mark(name, OpaqueValues.UNKNOWN);
+                } else if (value.isEmpty()) {
                     throw new InterpolationException("The variable " + name + " is required"
                             + (operand.isEmpty() ? "." : ": " + interpolateLeniently(operand)));
                 }
@@ -158,7 +162,9 @@ final class Interpolation {
 
     private String lookup(String name) throws InterpolationException {
         Optional<String> value = variables.apply(name);
-        if (value.isEmpty()) {
+        if (value.isEmpty() && Inspection.leavesUnknown()) {
+            return unknowns.mark(name, OpaqueValues.UNKNOWN);
+        } else if (value.isEmpty()) {
             onUnset.accept(name);
         }
         return unknowns.orEmpty(value.orElse(""));

@@ -1,5 +1,6 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceRange;
@@ -61,6 +62,7 @@ public record UnknownPlaces(UnknownMarks marks, Diagnostics diagnostics) {
                                 "The variable " + variable + " is known only after apply, but skep needs " + subject
                                         + " to plan the stack.",
                                 location)
-                        .withHint("Give the variable a known value, or first create what it refers to with -target.")));
+                        .withHint("Give the variable a known value, or first create what it refers to with -target.")
+                        .with(DiagnosticKind.VALUE_UNKNOWN)));
     }
 }

@@ -3,11 +3,17 @@ package io.skep.cli.lsp;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.lsp.assist.EditorAssistant;
 import io.skep.cli.lsp.check.BackgroundChecks;
+import io.skep.cli.lsp.check.QuickFixes;
 import io.skep.cli.lsp.document.OpenDocuments;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.CodeAction;
+import org.eclipse.lsp4j.CodeActionKind;
+import org.eclipse.lsp4j.CodeActionOptions;
+import org.eclipse.lsp4j.CodeActionParams;
+import org.eclipse.lsp4j.Command;
 import org.eclipse.lsp4j.CompletionItem;
 import org.eclipse.lsp4j.CompletionList;
 import org.eclipse.lsp4j.CompletionOptions;
@@ -60,6 +66,7 @@ public final class DocumentRequests implements TextDocumentService {
         sync.setSave(true);
         ServerCapabilities capabilities = new ServerCapabilities();
         capabilities.setTextDocumentSync(sync);
+        capabilities.setCodeActionProvider(new CodeActionOptions(List.of(CodeActionKind.QuickFix)));
         capabilities.setCompletionProvider(new CompletionOptions(false, EditorAssistant.TRIGGER_CHARACTERS));
         capabilities.setHoverProvider(true);
         capabilities.setDefinitionProvider(true);
@@ -69,13 +76,23 @@ public final class DocumentRequests implements TextDocumentService {
     }
 
     @Override
+    public CompletableFuture<List<Either<Command, CodeAction>>> codeAction(CodeActionParams params) {
+        String uri = params.getTextDocument().getUri();
+        return CompletableFuture.completedFuture(OpenDocuments.pathOf(uri).flatMap(documents::find).stream()
+                .flatMap(document -> params.getContext().getDiagnostics().stream()
+                        .flatMap(diagnostic -> QuickFixes.of(diagnostic, document, uri).stream()))
+                .map(Either::<Command, CodeAction>forRight)
+                .toList());
+    }
+
+    @Override
     public void didOpen(DidOpenTextDocumentParams params) {
         documents.open(params.getTextDocument()).ifPresent(checks::changed);
     }
 
     @Override
     public void didChange(DidChangeTextDocumentParams params) {
-        documents.change(params.getTextDocument(), params.getContentChanges()).ifPresent(checks::changed);
+        documents.change(params.getTextDocument(), params.getContentChanges()).ifPresent(checks::edited);
     }
 
     @Override

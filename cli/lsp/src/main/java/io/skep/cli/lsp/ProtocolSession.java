@@ -17,7 +17,7 @@ import org.eclipse.lsp4j.services.LanguageServer;
 public final class ProtocolSession implements EditorSession {
 
     @Override
-    public boolean serve(CommandContext context, OutputStream out) throws InterruptedException {
+    public boolean serve(CommandContext context, OutputStream out) {
         Map<String, JsonRpcMethod> methods =
                 new LinkedHashMap<>(ServiceEndpoints.getSupportedMethods(LanguageServer.class));
         methods.putAll(ServiceEndpoints.getSupportedMethods(LanguageClient.class));

@@ -48,7 +48,7 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
         checks.start(client);
     }
 
-    void stopChecks() throws InterruptedException {
+    void stopChecks() {
         checks.stop();
     }
 
@@ -59,6 +59,9 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
     @Override
     public CompletableFuture<InitializeResult> initialize(InitializeParams params) {
         documentRequests.adaptTo(Objects.requireNonNullElseGet(params.getCapabilities(), ClientCapabilities::new));
+        checks.setWorkspace(Optional.ofNullable(params.getWorkspaceFolders()).orElse(List.of()).stream()
+                .flatMap(folder -> OpenDocuments.pathOf(folder.getUri()).stream())
+                .toList());
         canWatchFiles = Optional.ofNullable(params.getCapabilities())
                 .map(ClientCapabilities::getWorkspace)
                 .map(WorkspaceClientCapabilities::getDidChangeWatchedFiles)

@@ -40,6 +40,7 @@ import io.skep.plans.provider.ProviderOrder;
 import io.skep.plans.provider.ProviderType;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Inspection;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.InstallBuildx;
@@ -136,6 +137,7 @@ public record Components(
 
     /** Opens the host connections of one run. */
     public HostConnections connect(Path dataDirectory, Pace clock) {
+        Inspection.refuse("connect to a host");
         HostConnections connections = connectionFactory.apply(dataDirectory, clock);
         connections.simulate(resourceTypes);
         return connections;

@@ -25,7 +25,6 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
-import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
@@ -322,8 +321,9 @@ public record LoadedTopology(
 
     /** Returns the variable files that are loaded automatically. */
     private static List<VariableInput> variableFiles(Path directory) {
-        return TopologyFiles.selectVariableFiles(LocalDirectory.list(directory)).stream()
-                .<VariableInput>map(VariableInput.VarFile::new)
-                .toList();
+        return new TopologyFiles(new ArrayList<>(), new Diagnostics())
+                .variableFiles(directory).stream()
+                        .<VariableInput>map(VariableInput.VarFile::new)
+                        .toList();
     }
 }

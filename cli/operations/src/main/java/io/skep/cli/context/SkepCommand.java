@@ -11,10 +11,13 @@ import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.provider.CachedProviders;
 import io.skep.plans.provider.InstalledProviders;
 import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.provider.protocol.ProviderLauncher;
 import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.SchemaCache;
+import io.skep.plans.text.Inspection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -165,18 +168,24 @@ public abstract class SkepCommand {
     /** Returns the topology's providers. Closing them stops their processes. */
     public synchronized Providers providers() {
         if (providers.isEmpty()) {
-            providers = Optional.of(context.components()
-                    .get()
-                    .providers()
-                    .orElseGet(() -> new InstalledProviders(
-                            directory(),
-                            providerEnvironment(),
-                            () -> BundledServices.LIBRARIES.load("providers", ProviderLauncher.class),
-                            context.redactor(),
-                            () -> stateEncrypted,
-                            this::reportProgress)));
+            providers = Optional.of(context.components().get().providers().orElseGet(this::localProviders));
         }
         return providers.get();
+    }
+
+    private Providers localProviders() {
+        return Inspection.isActive()
+                ? new CachedProviders(
+                        directory(),
+                        context.environment(),
+                        () -> BundledServices.LIBRARIES.load("providers", SchemaCache.class))
+                : new InstalledProviders(
+                        directory(),
+                        providerEnvironment(),
+                        () -> BundledServices.LIBRARIES.load("providers", ProviderLauncher.class),
+                        context.redactor(),
+                        () -> stateEncrypted,
+                        this::reportProgress);
     }
 
     /** Keeps a provider that hangs from holding up a report for minutes, unless the user has set the limit. Call it first. */

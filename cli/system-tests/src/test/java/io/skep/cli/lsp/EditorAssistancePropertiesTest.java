@@ -3,7 +3,7 @@ package io.skep.cli.lsp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.lsp.document.OpenDocuments;
+import io.skep.cli.lsp.document.EditorSnapshot;
 import io.skep.cli.reference.ReferenceEntry;
 import io.skep.cli.reference.TopologyReference;
 import io.skep.plans.backends.Backends;
@@ -153,7 +153,7 @@ class EditorAssistancePropertiesTest {
             askEverything(editor, "main.hcl", deepBlocks);
             assertThat(editor.offered(deepBlocks)).isEmpty();
             askEverything(editor, "main.hcl", "module \"a\" { source = " + "[\"${".repeat(10_000) + "‸");
-            assertThat(editor.offered("‸" + " ".repeat(OpenDocuments.MAX_LENGTH + 1)))
+            assertThat(editor.offered("‸" + " ".repeat(EditorSnapshot.MAX_LENGTH + 1)))
                     .isEmpty();
 
             TextDocumentIdentifier file = editor.open("main.hcl", "\n");

@@ -114,7 +114,7 @@ public final class EditorClient implements AutoCloseable {
                 try (OutputStream out = Channels.newOutputStream(responses.sink());
                         InputStream _ = context.in()) {
                     ended.complete(new ProtocolSession().serve(context, out));
-                } catch (IOException | InterruptedException | RuntimeException e) {
+                } catch (IOException | RuntimeException e) {
                     ended.completeExceptionally(e);
                 }
             });
@@ -223,12 +223,6 @@ public final class EditorClient implements AutoCloseable {
     /** Returns every message so far, of both sides, as JSON. */
     public String transcript() {
         return transcript.toString();
-    }
-
-    /** Sends bytes that need not be a valid message. */
-    public void sendRaw(String text) throws IOException {
-        toServer.write(text.getBytes(StandardCharsets.UTF_8));
-        toServer.flush();
     }
 
     /** Waits for the answer to a request. */

@@ -1,6 +1,7 @@
 package io.skep.plans.core.encryption;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.Inspection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -135,6 +136,7 @@ public final class KeyProgram implements KeySource {
     }
 
     private Process start() {
+        Inspection.refuse("start a process");
         try {
             return new ProcessBuilder(command).directory(directory.toFile()).start();
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.format;
 
+import io.skep.plans.text.Inspection;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ public final class AtomicFile {
 
     /** Replaces a file's content. */
     public static void write(Path file, byte[] content) {
+        Inspection.refuse("write a file");
         Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
         try {
             Files.deleteIfExists(temporary);

@@ -5,6 +5,7 @@ import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
@@ -113,6 +114,9 @@ final class CallEvaluator {
                 ? ProviderCalls.function(evaluator.functions(), call, scope, templates.isRendering())
                 : evaluator.functions().find(builtIn, Dialect.of(call)).orElseThrow(() -> unknownFunction(call));
         List<Value> arguments = evaluator.evaluateAll(call.arguments(), scope);
+        if (ProviderCalls.matches(call) && Inspection.leavesUnknown()) {
+            return strict.defer(call, scope, arguments);
+        }
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {
             Value last = arguments.getLast();
@@ -331,6 +335,11 @@ final class CallEvaluator {
                     "Invalid function argument",
                     "The function \"" + call.name() + "\" takes only strings, but an argument has another type.",
                     call.range());
+        }
+        boolean isAtHand =
+                unqualifiedName(call).equals("environment") && outside().hasEnvironment(args.getFirst());
+        if (!isAtHand && Inspection.leavesUnknown()) {
+            return FutureSecrets.mark(OpaqueValues.UNKNOWN);
         }
         Value result = strict.apply(
                 call,

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -80,6 +82,16 @@ public final class ProviderPackages {
         } catch (IOException e) {
             throw failure("read", source, e);
         }
+    }
+
+    /** Returns the checksums that a topology's lock file has for a provider, each with the locked version. */
+    public static SortedMap<String, String> lockedHashes(Path directory, ProviderSource source) {
+        SortedMap<String, String> versions = new TreeMap<>();
+        ProviderLock.read(directory)
+                .pin(source)
+                .ifPresent(pin -> pin.hashes()
+                        .forEach(hash -> versions.put(hash, pin.version().toString())));
+        return versions;
     }
 
     /** Returns the providers that are locked or in the mirror. */

@@ -6,6 +6,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.plans.text.Inspection;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,6 +79,7 @@ final class LocalDocker implements Connection {
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException {
+        Inspection.refuse("start a process");
         try {
             return new ProcessStream(new ProcessBuilder("docker", "system", "dial-stdio").start());
         } catch (IOException e) {

@@ -27,6 +27,8 @@ public final class LspCommand extends ChildCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        // Whatever a library prints would corrupt the protocol.
+        System.setOut(System.err);
         // The protocol counts bytes, so its messages bypass the writers that escape text.
         boolean wasShutDown = BundledServices.LIBRARIES
                 .load("lsp", EditorSession.class)

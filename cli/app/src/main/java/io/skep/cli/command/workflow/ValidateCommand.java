@@ -1,23 +1,19 @@
 package io.skep.cli.command.workflow;
 
-import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.TopologyValidation;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.plan.JsonFragments;
-import io.skep.plans.core.config.UnsetVariable;
-import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
-import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,26 +46,11 @@ public final class ValidateCommand extends ChildCommand {
     @Override
     public Integer call() throws InterruptedException {
         CommandContext context = skep().context();
-        Components components = context.components().get();
-        CheckResult result = check(components);
-        LoadedTopology loaded = result.loaded();
-        List<Diagnostic> found = new ArrayList<>(result.problems());
-        if (loaded.topology().isPresent()
-                && !loaded.reader().requiredProviders().isEmpty()) {
-            found.addAll(new ProviderBlocks(skep().providers())
-                    .validate(loaded.topology().get()));
-        }
-        if (loaded.topology().isPresent()) {
-            loaded.policies().forEach(policy -> found.addAll(policy.validate()));
-        }
-        Sources sources = loaded.sources();
-        if (!noTests) {
-            TestFiles testFiles = TestFiles.read(skep().directory(), testDirectory, List.of());
-            found.addAll(testFiles.allProblems(loaded.topology(), loaded.reader(), loaded.policies()));
-            sources = sources.or(testFiles.sources());
-        }
-        List<Diagnostic> problems = loaded.warningSelection().forValidation(found);
-        boolean valid = hasNoErrors(problems);
+        TopologyValidation validation = TopologyValidation.of(
+                skep(), variables.inputs(skep().directory()), noTests ? Optional.empty() : Optional.of(testDirectory));
+        List<Diagnostic> problems = validation.problems();
+        Sources sources = validation.sources();
+        boolean valid = validation.isValid();
         if (json) {
             context.out().println(toJson(problems, sources));
         } else {
@@ -78,37 +59,12 @@ public final class ValidateCommand extends ChildCommand {
             skep().advice().addErrors(problems);
             skep().advice().print(context.err());
             if (valid) {
-                context.out().println(style.green("The topology is valid.") + " " + loaded.summary());
+                context.out()
+                        .println(style.green("The topology is valid.") + " "
+                                + validation.loaded().summary());
             }
         }
         return (valid ? ExitCode.SUCCESS : ExitCode.FAILED).number();
-    }
-
-    private record CheckResult(LoadedTopology loaded, List<Diagnostic> problems) {}
-
-    /**
-     * Loads and checks the topology. Unset variables are treated as unknown, as in Terraform. If the topology needs a
-     * known value, for example for {@code count}, the unset variables are reported as errors instead.
-     */
-    private CheckResult check(Components components) {
-        List<VariableInput> inputs = new ArrayList<>(variables.inputs(skep().directory()));
-        LoadedTopology loaded = LoadedTopology.read(skep(), components, List.copyOf(inputs));
-        List<UnsetVariable> unset = loaded.reader().unsetVariables();
-        if (!unset.isEmpty()) {
-            unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
-            LoadedTopology withUnknowns =
-                    LoadedTopology.read(skep(), components, inputs).withoutResolver();
-            List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(components));
-            if (hasNoErrors(problems)) {
-                unset.forEach(variable -> problems.add(variable.toWarning()));
-                return new CheckResult(withUnknowns, problems);
-            }
-        }
-        return new CheckResult(loaded, loaded.allProblems(components));
-    }
-
-    private static boolean hasNoErrors(List<Diagnostic> problems) {
-        return problems.stream().noneMatch(Diagnostic::isError);
     }
 
     /** Renders diagnostics in the format of {@code terraform validate -json}. */

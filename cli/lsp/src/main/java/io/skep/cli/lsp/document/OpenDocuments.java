@@ -1,10 +1,7 @@
 package io.skep.cli.lsp.document;
 
-import io.skep.plans.text.UserFiles;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +13,7 @@ import org.eclipse.lsp4j.TextDocumentItem;
 import org.eclipse.lsp4j.VersionedTextDocumentIdentifier;
 
 /** The files that the editor has open. One thread changes them, and any may read them. */
-public final class OpenDocuments implements Documents {
-    /** The size beyond which a file is not analyzed. */
-    public static final int MAX_LENGTH = 2 << 20;
+public final class OpenDocuments implements DocumentSource {
 
     /**
      * One version of an open file.
@@ -54,8 +49,8 @@ public final class OpenDocuments implements Documents {
     }
 
     /** Returns the open files as they are now. */
-    public Map<Path, Buffer> snapshot() {
-        return Map.copyOf(buffers);
+    public EditorSnapshot snapshot() {
+        return new EditorSnapshot(buffers);
     }
 
     /** Opens a document, and returns its path if it has one. */
@@ -97,20 +92,6 @@ public final class OpenDocuments implements Documents {
 
     @Override
     public Optional<TextDocument> find(Path file) {
-        return Optional.ofNullable(buffers.get(file))
-                .map(Buffer::document)
-                .or(() -> read(file))
-                .filter(document -> document.text().length() <= MAX_LENGTH);
-    }
-
-    private static Optional<TextDocument> read(Path file) {
-        try {
-            return Files.isRegularFile(file) && Files.size(file) <= MAX_LENGTH
-                    ? Optional.of(new TextDocument(file, UserFiles.readText(file)))
-                    : Optional.empty();
-        } catch (IOException _) {
-            // The topology's check reports a file that cannot be read.
-            return Optional.empty();
-        }
+        return snapshot().find(file);
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.plans.provider.grpc;
 
-import com.google.protobuf.ByteString;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.provider.protocol.ProviderClient;
 import io.skep.plans.provider.protocol.ProviderLauncher;
@@ -9,7 +8,6 @@ import io.skep.plans.provider.protocol.ProviderLauncher.Program;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -40,11 +38,6 @@ public final class GrpcLauncher implements ProviderLauncher {
     }
 
     private static final class GrpcPlugin implements Plugin {
-        /** The fields of the cache file, which is a message too. */
-        private static final int PROTOCOL = 1;
-
-        private static final int RESPONSE = 2;
-        private static final int IDENTITIES = 3;
 
         private final Program program;
         private final PluginSchema schema;
@@ -55,36 +48,24 @@ public final class GrpcLauncher implements ProviderLauncher {
 
         GrpcPlugin(Program program) throws RemoteException, InterruptedException {
             this.program = program;
-            ProtoMessage cached = readCache();
+            ProtoMessage cached = SchemaFiles.content(program.schemaCache());
             // An earlier release cached no identities.
-            if (!cached.has(IDENTITIES)) {
+            if (!cached.has(SchemaFiles.IDENTITIES)) {
                 try {
                     PluginChannel channel = connect();
                     unused = Optional.of(channel);
                     cached = ProtoMessage.EMPTY
-                            .with(PROTOCOL, channel.protocol())
-                            .with(RESPONSE, requestSchema(channel))
+                            .with(SchemaFiles.PROTOCOL, channel.protocol())
+                            .with(SchemaFiles.RESPONSE, requestSchema(channel))
                             // Some libraries say with an error diagnostic that the provider has none.
-                            .with(IDENTITIES, channel.callIfImplemented("GetResourceIdentitySchemas"));
+                            .with(SchemaFiles.IDENTITIES, channel.callIfImplemented("GetResourceIdentitySchemas"));
                 } catch (RemoteException | InterruptedException e) {
                     stop();
                     throw e;
                 }
                 writeCache(cached);
             }
-            schema = new PluginSchema(
-                    program.version(),
-                    (int) cached.number(PROTOCOL),
-                    cached.message(RESPONSE),
-                    cached.message(IDENTITIES));
-        }
-
-        private ProtoMessage readCache() {
-            try (InputStream file = Files.newInputStream(program.schemaCache())) {
-                return ProtoMessage.parse(ByteString.readFrom(file));
-            } catch (IOException | UncheckedIOException _) {
-                return ProtoMessage.EMPTY; // The provider is asked instead.
-            }
+            schema = SchemaFiles.schema(cached, program.version());
         }
 
         private void writeCache(ProtoMessage content) {

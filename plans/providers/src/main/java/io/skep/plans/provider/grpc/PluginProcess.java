@@ -4,6 +4,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.provider.protocol.ProviderLauncher.Program;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.Wording;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class PluginProcess {
     record Handshake(int protocol, Path socket) {}
 
     PluginProcess(Program program) throws RemoteException {
+        Inspection.refuse("start a process");
         this.program = program;
         try {
             String temporary = System.getProperty("java.io.tmpdir");

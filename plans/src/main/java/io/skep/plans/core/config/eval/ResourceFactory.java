@@ -14,6 +14,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -41,6 +42,9 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                 files);
         NeededFields.checkMarked(type, evaluated);
         List<Resource> produced = NeededFields.resources(type, evaluated);
+        if (Inspection.hasUnknowns()) {
+            leaveOutIfUnknown(instance, evaluated.diagnostics());
+        }
         if (!type.isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
             EvaluatedBlock known =
                     evaluated.withBody(planned(type, evaluated, false)).withDiagnostics(new Diagnostics());
@@ -58,10 +62,23 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                 || (diagnostics.hasErrors()
                         && diagnostics.list().stream()
                                 .filter(Diagnostic::isError)
-                                .allMatch(error -> error.subject()
-                                        .filter(subject ->
-                                                instance.unknown().stream().anyMatch(subject::contains))
-                                        .isPresent()));
+                                .allMatch(error -> isAboutUnknown(error, instance)));
+    }
+
+    private static boolean isAboutUnknown(Diagnostic error, BlockInstance instance) {
+        return error.subject()
+                .filter(subject -> instance.unknown().stream().anyMatch(subject::contains))
+                .isPresent();
+    }
+
+    /** A run may know what an inspection does not, so only the block's other errors are reported. */
+    private void leaveOutIfUnknown(BlockInstance instance, Diagnostics diagnostics) {
+        if (diagnostics.list().stream().anyMatch(error -> error.isError() && isAboutUnknown(error, instance))) {
+            diagnostics.list().stream()
+                    .filter(error -> !isAboutUnknown(error, instance))
+                    .forEach(evaluation::report);
+            throw new Unresolved();
+        }
     }
 
     /** Returns what {@link NeededFields} reports. The block's other errors may only follow from those. */

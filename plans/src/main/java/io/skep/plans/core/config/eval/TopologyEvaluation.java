@@ -20,6 +20,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
@@ -128,6 +129,8 @@ public final class TopologyEvaluation {
                         Topology.digestOf(sourceTexts, nonSensitive),
                         directives,
                         planned.wereAsked()
+                                        || (Inspection.isActive()
+                                                && !evaluation.unresolved().isEmpty())
                                 ? new EvaluationStatus(
                                         new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
                                 : EvaluationStatus.FINAL),

@@ -21,10 +21,12 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Evaluates the input variables of a module from their declarations and the values provided for them. */
 public final class Variables {
@@ -158,6 +161,17 @@ public final class Variables {
         boolean sensitive = isSensitive(name);
         if (!block.body().blocks("validation").isEmpty()) {
             evaluation.addDependency(location.address(Kinds.VARIABLE, name));
+        }
+        boolean isUnset =
+                !inputs.containsKey(name) && block.body().attribute("default").isEmpty();
+        if (isUnset && location.isRoot() && Inspection.leavesUnknown()) {
+            Value unknown = TypeConversion.convert(
+                    new Value.Later(new Source("var." + name, Entries.NONE), new TreeSet<>()),
+                    type,
+                    "var." + name,
+                    block.header(),
+                    sensitive);
+            return Optional.of(sensitive ? FutureSecrets.mark(unknown) : unknown);
         }
         Optional<Value> provided =
                 Optional.ofNullable(inputs.get(name)).map(input -> convertInput(name, input, type, block, sensitive));

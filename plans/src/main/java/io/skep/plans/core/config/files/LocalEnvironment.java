@@ -54,6 +54,11 @@ public final class LocalEnvironment implements Outside {
         return value;
     }
 
+    @Override
+    public boolean hasEnvironment(String name) {
+        return environment.containsKey(name);
+    }
+
     private Path envFile() {
         return directory.resolve(".env");
     }

@@ -118,6 +118,16 @@ final class OtherToolsFiles {
         return named(NEVER_READ).test(file) || (isOfTool && !named(COMMON_NAMES).test(file));
     }
 
+    /** Returns whether one of a directory's {@code .hcl} files is skep's by its name or by its blocks. */
+    boolean includeOwn(List<Path> files) {
+        return removeFrom(files, false).stream()
+                .filter(file -> !isUsualName(file) || hasOwnBlock(file, Set.of("group", "output")))
+                .anyMatch(file -> file.endsWith("main.hcl")
+                        || file.endsWith("topology.hcl")
+                        || hasOwnBlock(file, Set.of())
+                        || (couldBeTopology(file) && !named(COMMON_NAMES).test(file)));
+    }
+
     private static Predicate<Path> named(Pattern names) {
         return file -> names.matcher(String.valueOf(file.getFileName())).matches();
     }

@@ -3,12 +3,12 @@ package io.skep.plans.core.config.files;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.warning.TopologyWarnings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class TopologyFiles {
      * more than one.
      */
     public List<SourceFile> readTopology(Path fileOrDirectory) {
-        if (!Files.isDirectory(fileOrDirectory)) {
+        if (!Inspection.isDirectory(fileOrDirectory)) {
             return readAndKeep(fileOrDirectory).stream().toList();
         }
         List<SourceFile> sources = readDirectory(fileOrDirectory, "");
@@ -66,9 +66,22 @@ public final class TopologyFiles {
         return sources;
     }
 
+    /**
+     * Returns whether a directory plainly holds a topology or a module. Its files are read in any case, but without a block
+     * or a name of skep's they are more likely another tool's, such as a Vault policy.
+     */
+    public boolean isRecognized(Path directory) {
+        List<Path> files = Inspection.isDirectory(directory) ? list(directory) : List.of();
+        return files.stream().anyMatch(file -> SINGLE_FILE_NAMES.contains(name(file)))
+                || new OtherToolsFiles(TopologyShapes.of(types))
+                        .includeOwn(files.stream()
+                                .filter(file -> name(file).endsWith(".hcl"))
+                                .toList());
+    }
+
     /** Reads the topology files of a directory. It is not an error if there are none. */
     public List<SourceFile> readIfPresent(Path directory) {
-        return Files.isDirectory(directory) ? readDirectory(directory, "") : List.of();
+        return Inspection.isDirectory(directory) ? readDirectory(directory, "") : List.of();
     }
 
     /**
@@ -77,7 +90,7 @@ public final class TopologyFiles {
      */
     public List<SourceFile> readModule(Path topologyDirectory, String path) {
         Path directory = ShippedModules.locate(path).orElseGet(() -> topologyDirectory.resolve(path));
-        return Files.isDirectory(directory) ? readDirectory(directory, path + "/") : List.of();
+        return Inspection.isDirectory(directory) ? readDirectory(directory, path + "/") : List.of();
     }
 
     /** Returns whether an {@code .hcl} file that does not exist yet would be read, as far as its name tells. */
@@ -129,7 +142,7 @@ public final class TopologyFiles {
     }
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
-    List<Path> variableFiles(Path directory) {
+    public List<Path> variableFiles(Path directory) {
         return selectVariableFiles(list(directory));
     }
 
@@ -195,10 +208,9 @@ public final class TopologyFiles {
     }
 
     private List<Path> list(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(Files::isRegularFile)
+        try {
+            return Inspection.filesIn(directory).stream()
                     .filter(file -> !isMetadata(file))
-                    .sorted()
                     .toList();
         } catch (IOException e) {
             diagnostics.add(

@@ -33,12 +33,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.hcl.syntax.Document;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.warning.Acceptance;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -384,6 +384,6 @@ public final class TopologyReader {
     private static Path directoryOf(Path fileOrDirectory) {
         Path absolutePath = fileOrDirectory.toAbsolutePath().normalize();
         Path parent = absolutePath.getParent();
-        return Files.isDirectory(absolutePath) || parent == null ? absolutePath : parent;
+        return Inspection.isDirectory(absolutePath) || parent == null ? absolutePath : parent;
     }
 }

@@ -11,6 +11,7 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -66,6 +67,10 @@ public final class EvaluationState {
      */
     public Value planned(Value value, SourceRange range) {
         Value known = plannedSoFar(value, range);
+        if (Inspection.hasUnknowns() && OpaqueValues.isUnknown(value) && !refersToResource(value)) {
+            // A run will know the value, so there is nothing to report.
+            throw new Unresolved();
+        }
         if (!planned.areAvailable() && refersToResource(value)) {
             throw new Unresolved();
         }

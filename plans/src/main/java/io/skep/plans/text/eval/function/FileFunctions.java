@@ -5,6 +5,7 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
@@ -51,7 +52,7 @@ final class FileFunctions {
                         .implementedBy(args -> EncodingFunctions.base64(readBytes(args))),
                 Function.named("fileexists")
                         .param(TEXT, "path")
-                        .implementedBy(args -> new Bool(Files.isRegularFile(directory.resolve(args.text(0))))),
+                        .implementedBy(args -> new Bool(Inspection.isFile(directory.resolve(args.text(0))))),
                 hexDigestFunction("filemd5", "MD5"),
                 hexDigestFunction("filesha1", "SHA-1"),
                 hexDigestFunction("filesha256", "SHA-256"),

@@ -42,6 +42,11 @@ public interface Outside {
      */
     String program(List<String> command);
 
+    /** Returns whether {@link #environment} has a value for a name. */
+    default boolean hasEnvironment(String name) {
+        return false;
+    }
+
     /** Returns where the file functions find a path that names no file on disk, or empty for an ordinary path. */
     default Optional<Path> locate(String path) {
         return Optional.empty();

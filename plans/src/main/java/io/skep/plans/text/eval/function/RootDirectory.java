@@ -56,7 +56,9 @@ record RootDirectory(Path path, Outside outside) {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 throw FunctionArguments.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");
             }
-            ValueLimits.checkStringLength(Files.size(file));
+            if (Files.exists(file)) {
+                ValueLimits.checkStringLength(Files.size(file));
+            }
             return UserFiles.readBytes(file);
         } catch (NoSuchFileException e) {
             throw FunctionArguments.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");

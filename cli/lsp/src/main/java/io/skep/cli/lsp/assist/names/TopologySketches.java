@@ -109,7 +109,7 @@ public final class TopologySketches {
                 files.add(base.resolve(source.name()).normalize());
             }
         }
-        for (Path open : documents.snapshot().keySet()) {
+        for (Path open : documents.snapshot().buffers().keySet()) {
             if (directory.equals(open.getParent()) && !Files.exists(open) && reader().wouldRead(open)) {
                 files.add(open);
             }

@@ -1,0 +1,112 @@
+package io.skep.cli.lsp.check;
+
+import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.lsp.document.EditorSnapshot;
+import io.skep.cli.lsp.document.TextDocument;
+import io.skep.plans.core.config.files.ShippedModules;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.SourceRange;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.lsp4j.Position;
+import org.eclipse.lsp4j.Range;
+
+/**
+ * Finds where an editor shows a diagnostic. One without a range goes to the block that it is about, and one in a shipped
+ * module to the module's call. The last resort is the first line of the topology.
+ *
+ * @param touched the files that the check has read, to which alone a diagnostic can refer
+ */
+record DiagnosticPlaces(Path directory, EditorSnapshot files, LoadedTopology loaded, Set<Path> touched, Path openFile) {
+    private static final Pattern LOCATION = Pattern.compile("(.+):(\\d{1,9}):\\d+");
+
+    record Place(Path file, Range range) {}
+
+    Place of(Diagnostic problem) {
+        return problem.subject()
+                .flatMap(range -> at(range).or(() -> callOfShippedModule(range.file())))
+                .or(() -> resourceOf(problem).flatMap(resource -> lineAt(resource.location())))
+                .orElseGet(() -> firstLine(
+                        loaded.files().stream()
+                                .flatMap(file -> find(file.name()).stream())
+                                .map(TextDocument::path)
+                                .min(Comparator.comparing((Path file) -> !file.endsWith("main.hcl")))
+                                .orElse(openFile),
+                        files));
+    }
+
+    static Place firstLine(Path file, EditorSnapshot files) {
+        return line(files.find(file).orElseGet(() -> new TextDocument(file, "")), 0);
+    }
+
+    private static Place line(TextDocument document, int line) {
+        return new Place(
+                document.path(),
+                document.rangeOf(
+                        document.offsetOf(new Position(line, 0)),
+                        document.offsetOf(new Position(line, Integer.MAX_VALUE))));
+    }
+
+    private Optional<Place> at(SourceRange range) {
+        return find(range.file()).map(document -> {
+            // The parser's offsets start after a byte order mark, which some editors keep in the text.
+            int shift = document.text().startsWith("\uFEFF") ? 1 : 0;
+            return new Place(
+                    document.path(),
+                    document.rangeOf(range.start().offset() + shift, range.end().offset() + shift));
+        });
+    }
+
+    /** Returns the resource that a warning's tag names, or else the one that the detail names first. */
+    private Optional<Resource> resourceOf(Diagnostic problem) {
+        String text =
+                problem.tag().map(tag -> String.join(" ", tag.resources())).orElse("") + " " + problem.detail();
+        return loaded.topology().stream()
+                .flatMap(topology -> topology.resources().values().stream())
+                .filter(resource -> text.contains(resource.address().toString())
+                        && LOCATION.matcher(resource.location()).matches())
+                .min(Comparator.comparing((Resource resource) ->
+                                text.indexOf(resource.address().toString()))
+                        .thenComparing(
+                                resource -> -resource.address().toString().length()));
+    }
+
+    private Optional<Place> lineAt(String location) {
+        Matcher parts = LOCATION.matcher(location);
+        return parts.matches()
+                ? find(parts.group(1))
+                        .map(document -> line(document, Integer.parseInt(parts.group(2)) - 1))
+                        .or(() -> callOfShippedModule(parts.group(1)))
+                : Optional.empty();
+    }
+
+    private Optional<Place> callOfShippedModule(String name) {
+        if (!name.startsWith(ShippedModules.PREFIX)) {
+            return Optional.empty();
+        }
+        String source = "skep/" + name.substring(ShippedModules.PREFIX.length()).replaceFirst("/.*", "");
+        return loaded.files().stream()
+                .flatMap(file -> find(file.name()).stream())
+                .filter(document -> document.text().contains(source))
+                .findFirst()
+                .map(document -> line(
+                        document,
+                        document.positionOf(document.text().indexOf(source)).getLine()));
+    }
+
+    private Optional<TextDocument> find(String name) {
+        try {
+            return Optional.of(directory.resolve(name).normalize())
+                    .filter(touched::contains)
+                    .flatMap(files::find);
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+}

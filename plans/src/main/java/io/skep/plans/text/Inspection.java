@@ -1,0 +1,118 @@
+package io.skep.plans.text;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reading a topology that nobody has asked to run, as an editor does. While a thread inspects, unsaved text takes the
+ * place of a file, and what only running something would tell is unknown.
+ *
+ * <p>Whatever starts a process, sends an HTTP request or replaces a file calls {@link #refuse} first. So code that
+ * overlooks an inspection fails it, and runs nothing.
+ */
+public final class Inspection {
+    private static final ScopedValue<Inspection> CURRENT = ScopedValue.newInstance();
+
+    private final Map<Path, String> unsaved;
+    private final Set<Path> touched = new HashSet<>();
+    private boolean hasUnknowns;
+
+    /** Creates an inspection for one thread, given the unsaved texts by their absolute, normalized paths. */
+    public Inspection(Map<Path, String> unsaved) {
+        this.unsaved = Map.copyOf(unsaved);
+    }
+
+    /** Runs an action on this thread, as part of this inspection. */
+    public <T, X extends Throwable> T run(ScopedValue.CallableOp<T, X> action) throws X {
+        return ScopedValue.where(CURRENT, this).call(action);
+    }
+
+    /** Returns the files that were looked for, and the directories that were listed. */
+    public Set<Path> touched() {
+        return Set.copyOf(touched);
+    }
+
+    public static boolean isActive() {
+        return CURRENT.isBound();
+    }
+
+    /** Throws during an inspection. The action completes the sentence "An inspection must not". */
+    public static void refuse(String action) {
+        if (isActive()) {
+            throw new IllegalStateException("An inspection must not " + action);
+        }
+    }
+
+    /** Returns whether a value that a run would get from outside is to be unknown, and if so, notes that one is. */
+    public static boolean leavesUnknown() {
+        if (isActive()) {
+            CURRENT.get().hasUnknowns = true;
+        }
+        return isActive();
+    }
+
+    /** Returns whether {@link #leavesUnknown} has applied to a value. */
+    public static boolean hasUnknowns() {
+        return isActive() && CURRENT.get().hasUnknowns;
+    }
+
+    /** Returns the unsaved content of a file. Throws for a pipe or a device, which might never end. */
+    static Optional<byte[]> unsavedContent(Path file) throws IOException {
+        Optional<String> text = unsavedText(file);
+        if (isActive() && text.isEmpty() && Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException("it is not a regular file");
+        }
+        return text.map(found -> found.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether a path is a regular file, or will be once it is saved. */
+    public static boolean isFile(Path file) {
+        return unsavedText(file).isPresent() || Files.isRegularFile(file);
+    }
+
+    /** Returns whether a path is a directory, or will be once a file in it is saved. */
+    public static boolean isDirectory(Path directory) {
+        return !unsavedIn(directory).isEmpty() || Files.isDirectory(directory);
+    }
+
+    /** Returns the regular files of a directory, and those that are not saved yet, sorted. */
+    public static List<Path> filesIn(Path directory) throws IOException {
+        List<Path> unsavedFiles = unsavedIn(directory);
+        try (Stream<Path> saved =
+                unsavedFiles.isEmpty() || Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return Stream.concat(saved.filter(Files::isRegularFile), unsavedFiles.stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static Optional<String> unsavedText(Path file) {
+        return isActive() ? Optional.ofNullable(CURRENT.get().unsaved.get(touch(file))) : Optional.empty();
+    }
+
+    private static List<Path> unsavedIn(Path directory) {
+        if (!isActive()) {
+            return List.of();
+        }
+        Path normalized = touch(directory);
+        return CURRENT.get().unsaved.keySet().stream()
+                .filter(file -> normalized.equals(file.getParent()))
+                .map(file -> directory.resolve(normalized.relativize(file)))
+                .toList();
+    }
+
+    private static Path touch(Path path) {
+        Path normalized = path.toAbsolutePath().normalize();
+        CURRENT.get().touched.add(normalized);
+        return normalized;
+    }
+}
