@@ -52,12 +52,9 @@ class NeovimTest {
                         "after the quick fix:   /* é東🐝 */ replicas = 2",
                         "after completion:   constraints")
                 .anySatisfy(line -> assertThat(line).startsWith("hover: ").contains("replicas", "number"));
-        String saved = Files.readString(file);
-        assertThat(saved)
-                .contains("# Grüße aus 東京\r\n", "🐝 */ replicas = 2\r\n")
-                .doesNotContain("=    ", "\r\r");
-        assertThat(saved.replace("\r\n", "")).doesNotContain("\n");
-        neovimShell(project).succeed("skep fmt -check && skep validate");
+        Path expected = Files.writeString(directory.resolve("expected.hcl"), TOPOLOGY.replace("replcas", "replicas"));
+        neovimShell(directory).succeed("skep fmt expected.hcl");
+        assertThat(Files.readString(file)).isEqualTo(Files.readString(expected).replace("\n", "\r\n"));
     }
 
     private Shell neovimShell(Path project) throws IOException {
