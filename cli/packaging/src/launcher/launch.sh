@@ -42,6 +42,10 @@ case " $* " in
     ;;
 esac
 
+# The language server runs all day beside an editor. By default, the heap grows with the machine's memory.
+skep_heap=
+[ "${1:-}" != lsp ] || skep_heap='-Xms48m -Xmx1g'
+
 # Messages suggest commands as the user would enter them: by name, if the PATH leads here.
 skep_command=$0
 if [ "$(command -v -- "${0##*/}")" = "$0" ]; then skep_command=${0##*/}; fi
@@ -61,11 +65,11 @@ fi
 # server's protocol. A stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
 # ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
 set -f
-# shellcheck disable=SC2086 # skep_compiler and SKEP_JAVA_OPTS are lists of options
+# shellcheck disable=SC2086 # skep_compiler, skep_heap and SKEP_JAVA_OPTS are lists of options
 exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} \
     -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr -XX:+DisplayVMOutputToStderr \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching \
-    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders $skep_compiler -XX:-UsePerfData -Xss128m \
+    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders $skep_compiler $skep_heap -XX:-UsePerfData -Xss128m \
     ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
     ${skep_size:+"-Dskep.columns=${skep_size#* }"} \
     -cp "$skep_class_path" io.skep.cli.Main "$@"
