@@ -1,0 +1,173 @@
+package io.skep.cli.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.Terminal;
+import io.skep.cli.terminal.TextWidth;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.compose.ShellWords;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The directory and the hosts in which a page's example runs. Every host is simulated, whichever driver it names. */
+final class ExampleProject implements AutoCloseable {
+    private static final Path STARTING_POINTS = ManualPage.home().resolve("cli/system-tests/src/test/resources/manual");
+    private static final Terminal TERMINAL = new Terminal(false, true, AnsiStyle.PLAIN, TextWidth.ofTerminal(110));
+
+    /** What a page shows in place of the temporary directory. */
+    private static final String SHOWN_DIRECTORY = "/home/me/shop";
+
+    private final Path directory;
+    private final FakePace clock = new FakePace();
+    private final SimulatedWorld fleet;
+    private final Map<String, String> environment = new HashMap<>();
+
+    ExampleProject(Path parent) throws IOException {
+        directory = Files.createDirectory(
+                Files.createTempDirectory(parent, "example").resolve("shop"));
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+    }
+
+    void write(String name, String text) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
+    }
+
+    /** Applies a diff without headers, whose old lines must occur once in the file. */
+    void patch(String name, String diff) throws IOException {
+        String text = Files.readString(directory.resolve(name));
+        String before = linesExcept('+', diff);
+        assertThat(text).as("the lines that the diff changes in " + name).containsOnlyOnce(before);
+        write(name, text.replace(before, linesExcept('-', diff)));
+    }
+
+    /** Runs a line of a {@code console} block. The result's output has both streams, as a terminal shows them. */
+    RunResult run(String commandLine) {
+        List<String> words = ShellWords.split(commandLine).orElseThrow();
+        if (words.getFirst().equals("export")) {
+            String[] assignment = words.get(1).split("=", 2);
+            environment.put(assignment[0], assignment[1]);
+            return new RunResult(0, "", "");
+        }
+        assertThat(words.getFirst()).as("the program of: " + commandLine).isIn("skep", "cat");
+        return words.getFirst().equals("cat") ? cat(words.get(1)) : skep(words.subList(1, words.size()));
+    }
+
+    /** Runs one line of a page's hidden steps. {@code docs/development/manual.md} lists them. */
+    void runHidden(String step) throws IOException, InterruptedException {
+        List<String> words = ShellWords.split(step).orElseThrow();
+        switch (words.getFirst()) {
+            case "skep", "export" -> {
+                RunResult result = run(step);
+                assertThat(result.exit()).as(step + "\n" + result.out()).isZero();
+            }
+            case "copy" -> copy(STARTING_POINTS.resolve(words.get(1)));
+            case "write" -> write(words.get(1), words.get(2) + "\n");
+            case "delete" -> Files.delete(directory.resolve(words.get(1)));
+            case "replace" -> patch(words.get(1), words.get(2), words.get(3));
+            case "wait" -> clock.pause(Duration.parse(words.get(1)));
+            case "write-on-host" -> fleet.write(words.get(1), words.get(2), words.get(3) + "\n");
+            case "stop-engine" -> fleet.stopEngine(words.get(1));
+            case "disconnect" -> fleet.cut(words.get(1), Duration.ofDays(365));
+            case "lose" -> fleet.vanish(words.get(1));
+            default -> throw new AssertionError("There is no such step: " + step);
+        }
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+    }
+
+    private void patch(String name, String before, String after) throws IOException {
+        String text = Files.readString(directory.resolve(name));
+        assertThat(text).as(name).contains(before);
+        write(name, text.replace(before, after));
+    }
+
+    private void copy(Path startingPoint) throws IOException {
+        try (Stream<Path> files = Files.walk(startingPoint)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                write(startingPoint.relativize(file).toString(), Files.readString(file));
+            }
+        }
+    }
+
+    private RunResult cat(String name) {
+        try {
+            return new RunResult(0, Files.readString(directory.resolve(name)), "");
+        } catch (IOException e) {
+            throw new AssertionError("cannot read " + name, e);
+        }
+    }
+
+    private RunResult skep(List<String> arguments) {
+        StringWriter screen = new StringWriter();
+        PrintWriter writer = new PrintWriter(screen);
+        Components components = Components.real().simulateAllHosts(fleet);
+        CommandContext context = new CommandContext(
+                new TypedYes(screen), writer, writer, environment, _ -> TERMINAL, clock, () -> components);
+        List<String> inDirectory = new ArrayList<>(List.of("-chdir=" + directory));
+        inDirectory.addAll(arguments);
+        int exit = Main.run(inDirectory, context);
+        String output =
+                screen.toString().replace(" -chdir=" + directory, "").replace(directory.toString(), SHOWN_DIRECTORY);
+        return new RunResult(exit, output, "");
+    }
+
+    /** Returns the old or the new side of a diff. */
+    private static String linesExcept(char marker, String diff) {
+        return diff.lines()
+                .filter(line -> line.indexOf(marker) != 0)
+                .map(line -> line.isEmpty() ? "\n" : line.substring(1) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Answers a question with "yes", which a terminal echoes. */
+    private static final class TypedYes extends ByteArrayInputStream {
+        private static final String ANSWER = "yes\n";
+        private final StringWriter screen;
+
+        TypedYes(StringWriter screen) {
+            super(ANSWER.getBytes(StandardCharsets.UTF_8));
+            this.screen = screen;
+        }
+
+        @Override
+        public synchronized int read() {
+            echo();
+            return super.read();
+        }
+
+        @Override
+        public synchronized int read(byte[] buffer, int offset, int length) {
+            echo();
+            return super.read(buffer, offset, length);
+        }
+
+        private void echo() {
+            if (pos == 0) {
+                screen.write(ANSWER);
+            }
+        }
+    }
+}
