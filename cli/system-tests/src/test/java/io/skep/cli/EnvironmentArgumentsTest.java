@@ -2,6 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.scenarios.harness.FakeFleetCli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,9 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.FakeFleetCli.Result;
+import io.skep.cli.scenarios.commands.SignalsTest;
+import io.skep.cli.scenarios.harness.FakeFleetCli.Result;
+import io.skep.cli.scenarios.harness.FakeFleetFixture;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.text.value.Values;

@@ -39,7 +39,7 @@ class SlowAreasTest {
         for (Path source : JavaSources.all()) {
             if (source.getFileName().toString().endsWith("Test.java")
                     && Files.readString(source).contains("@Tag(\"alone\")")) {
-                assertThat(source.toString()).matches(".*/acceptance/\\w+Test\\.java");
+                assertThat(source.toString()).matches(".*/acceptance/\\w+/\\w+Test\\.java");
             }
         }
     }

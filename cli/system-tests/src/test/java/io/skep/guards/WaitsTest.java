@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class WaitsTest {
 
     private static final Pattern ON_REAL_HOSTS =
-            Pattern.compile("@Tag\\(\"(lab|slow)\"\\)|package io.skep.cli.acceptance;");
+            Pattern.compile("@Tag\\(\"(lab|slow)\"\\)|package io.skep.cli.acceptance");
     private static final Pattern POLLING_LOOP = Pattern.compile("\\b(for|while) \\([^{]*\\{[^{}]*Thread\\.sleep\\(");
 
     @Test

@@ -1,8 +1,8 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.Main;
 import io.skep.cli.components.Components;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.provider.protocol.Providers;

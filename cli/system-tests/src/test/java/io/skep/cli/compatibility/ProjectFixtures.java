@@ -1,9 +1,9 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.FakeModuleRegistry;
+import io.skep.cli.scenarios.language.FakeModuleRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.skep.cli.differential;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.encryption.Passphrase;

@@ -2,8 +2,8 @@ package io.skep.cli.idle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.plan.PlanFile;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.skep.cli.lsp;
 import static io.skep.cli.lsp.EditorClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.lsp.document.TextDocument;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -5,9 +5,9 @@ import static io.skep.cli.lsp.EditorDiagnosticsTest.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.text.Inspection;

@@ -3,8 +3,8 @@ package io.skep.cli.settings;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
 import java.io.BufferedReader;
 import java.io.IOException;

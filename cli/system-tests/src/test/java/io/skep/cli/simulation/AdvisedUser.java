@@ -1,10 +1,10 @@
 package io.skep.cli.simulation;
 
+import io.skep.cli.scenarios.invariants.AdviceWorks;
+import io.skep.cli.scenarios.invariants.AdviceWorks.Violated;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
-import io.skep.cli.simulated.invariants.AdviceWorks;
-import io.skep.cli.simulated.invariants.AdviceWorks.Violated;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;

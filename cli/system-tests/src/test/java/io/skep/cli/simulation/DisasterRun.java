@@ -1,10 +1,10 @@
 package io.skep.cli.simulation;
 
-import io.skep.cli.simulated.Operation;
+import io.skep.cli.scenarios.harness.Operation;
+import io.skep.cli.scenarios.harness.TopologyShape;
+import io.skep.cli.scenarios.invariants.AdviceWorks;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedWorld;
-import io.skep.cli.simulated.TopologyShape;
-import io.skep.cli.simulated.invariants.AdviceWorks;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;

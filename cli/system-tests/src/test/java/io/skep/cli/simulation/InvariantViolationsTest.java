@@ -2,14 +2,14 @@ package io.skep.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.DisruptionMonitor;
-import io.skep.cli.simulated.Operation;
-import io.skep.cli.simulated.TopologyShape;
-import io.skep.cli.simulated.invariants.AccurateHealthReports;
-import io.skep.cli.simulated.invariants.Invariant;
-import io.skep.cli.simulated.invariants.LossesGoLast;
-import io.skep.cli.simulated.invariants.ProtectionHolds;
-import io.skep.cli.simulated.invariants.VolumesComplete;
+import io.skep.cli.scenarios.harness.DisruptionMonitor;
+import io.skep.cli.scenarios.harness.Operation;
+import io.skep.cli.scenarios.harness.TopologyShape;
+import io.skep.cli.scenarios.invariants.AccurateHealthReports;
+import io.skep.cli.scenarios.invariants.Invariant;
+import io.skep.cli.scenarios.invariants.LossesGoLast;
+import io.skep.cli.scenarios.invariants.ProtectionHolds;
+import io.skep.cli.scenarios.invariants.VolumesComplete;
 import io.skep.cli.simulation.SimulationHarness.RunResult;
 import io.skep.drivers.HostTag;
 import io.skep.plans.core.model.Change;

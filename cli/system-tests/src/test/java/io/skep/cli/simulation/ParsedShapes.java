@@ -1,7 +1,7 @@
 package io.skep.cli.simulation;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.simulated.TopologyShape;
+import io.skep.cli.scenarios.harness.TopologyShape;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.hcl.diagnostic.Diagnostics;

@@ -2,8 +2,8 @@ package io.skep.cli.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
+import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.plans.apply.Pace;

@@ -1,0 +1,154 @@
+package io.skep.cli.acceptance.random;
+
+import io.skep.cli.acceptance.harness.HostSnapshot;
+import io.skep.cli.acceptance.harness.HostSnapshot.Container;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Compares what an apply did to each host with the impact that {@code skep show -json} printed for its plan. */
+final class ImpactObserver {
+
+    /** The effects after which a container does not run. */
+    private static final Set<String> FINAL_EFFECTS = Set.of("stop", "auto_remove", "remove");
+
+    private final JsonNode impact;
+    private final List<String> named = new ArrayList<>();
+    private final List<String> unnamed = new ArrayList<>();
+
+    /** Judges the hosts of which there is a snapshot from before and from after the apply. */
+    ImpactObserver(JsonNode impact, Map<String, HostSnapshot> before, Map<String, HostSnapshot> after) {
+        this.impact = impact;
+        before.forEach((host, old) -> Optional.ofNullable(after.get(host)).ifPresent(now -> {
+            compareHost(host, old, now);
+            old.containers()
+                    .forEach((id, container) -> compareContainer(
+                            host,
+                            container,
+                            Optional.ofNullable(now.containers().get(id))));
+            compareData(host, old, now);
+            // A host that joins as a drained node had no tasks to lose.
+            boolean wasActive = !old.node().isEmpty() && !isDrained(old, before);
+            if (wasActive && isDrained(now, after)) {
+                note(drains(host, "availability"), host + ": the node is not active");
+            }
+        }));
+    }
+
+    /** Returns what happened as the impact said. */
+    List<String> named() {
+        return List.copyOf(named);
+    }
+
+    /** Returns what happened although the impact did not name it. */
+    List<String> unnamed() {
+        return List.copyOf(unnamed);
+    }
+
+    private void compareHost(String host, HostSnapshot old, HostSnapshot now) {
+        if (!old.hostname().equals(now.hostname())) {
+            note(false, host + ": the hostname is now " + now.hostname());
+        }
+        if (!old.engine().isEmpty() && now.engine().isEmpty()) {
+            note(false, host + ": the engine is down");
+        } else if (!old.engine().isEmpty() && !old.engine().equals(now.engine())) {
+            note(namesRestart(host), host + ": the engine restarted");
+        }
+        if (!old.node().isEmpty() && !old.node().equals(now.node())) {
+            boolean dissolves = impact.path("losses")
+                    .valueStream()
+                    .anyMatch(loss -> loss.path("kind").asString("").equals("swarm"));
+            note(dissolves || drains(host, "remove") || drains(host, "replace"), host + ": the node left the swarm");
+        }
+    }
+
+    /** The drain of a node that leaves does not announce a restart of its engine. */
+    private boolean namesRestart(String host) {
+        return drains(host, "restart")
+                || impact.path("restart_causes").has("host." + host)
+                || impact.path("undrained_restarts")
+                        .valueStream()
+                        .anyMatch(address -> address.asString("").equals("host." + host));
+    }
+
+    private void compareContainer(String host, Container old, Optional<Container> now) {
+        if (now.equals(Optional.of(old)) || old.name().startsWith("skep-")) {
+            return;
+        }
+        if (!old.service().isEmpty()) {
+            if (old.running()) {
+                note(
+                        entries("services", "service." + old.service())
+                                .findAny()
+                                .isPresent(),
+                        host + ": a task of " + old.service() + " stopped");
+            }
+            return;
+        }
+        List<String> effects = entries("hosts", "host." + host)
+                .flatMap(entry -> entry.path("containers").valueStream())
+                .filter(entry -> entry.path("name").asString("").equals(old.name()))
+                .map(entry -> entry.path("effect").asString(""))
+                .toList();
+        String subject = host + ": the container " + old.name();
+        if (now.filter(Container::running).isEmpty()) {
+            note(
+                    effects.stream().anyMatch(FINAL_EFFECTS::contains),
+                    subject + (now.isEmpty() ? " is gone" : " stays stopped"));
+        } else {
+            note(
+                    old.running() && effects.contains("restart"),
+                    subject + (old.running() ? " restarted" : " was started"));
+        }
+    }
+
+    private void compareData(String host, HostSnapshot old, HostSnapshot now) {
+        for (String volume : old.volumes()) {
+            String name = volume.split(" ", 2)[0];
+            if (!now.volumes().contains(volume) && !name.startsWith("skep-")) {
+                note(namesVolume(host, name), host + ": the volume " + name + " is gone or has other data");
+            }
+        }
+        old.images().stream()
+                .filter(image ->
+                        !now.images().contains(image) && !image.startsWith("skep-") && !image.contains("<none>"))
+                .forEach(image -> note(false, host + ": the image " + image + " is gone"));
+    }
+
+    private boolean namesVolume(String host, String name) {
+        return Stream.of("volumes", "losses")
+                        .anyMatch(
+                                key -> entries(key, "volume." + name).findAny().isPresent())
+                || Stream.concat(
+                                entries("hosts", "host." + host),
+                                impact.path("losses").valueStream())
+                        .flatMap(entry -> entry.path("volumes").valueStream())
+                        .anyMatch(volume -> volume.asString("").equals(name));
+    }
+
+    private static boolean isDrained(HostSnapshot host, Map<String, HostSnapshot> all) {
+        return all.values().stream().anyMatch(manager -> manager.drained().contains(host.node()));
+    }
+
+    private boolean drains(String host, String purpose) {
+        return impact.path("drains")
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(drain -> drain.path("address").asString("").equals("node." + host)
+                        && drain.path("purpose").asString("").equals(purpose));
+    }
+
+    private Stream<JsonNode> entries(String key, String address) {
+        return impact.path(key)
+                .valueStream()
+                .filter(entry -> entry.path("address").asString("").equals(address));
+    }
+
+    private void note(boolean isNamed, String effect) {
+        (isNamed ? named : unnamed).add(effect);
+    }
+}

@@ -1,0 +1,235 @@
+package io.skep.cli.scenarios.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.provision.warning.EngineWarnings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests planning, applying, rotating, renewing and removing TLS certificates for engines on simulated hosts. */
+class TlsTest extends FleetFixture {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            host "m" {
+              count = 3
+              driver "simulated" {}
+              engine {
+                tls { listen = "0.0.0.0" }
+              }
+              swarm { role = "manager" }
+            }
+            tls {
+              clients = ["alice", "bob"]
+              overlap = "24h"
+              rotate { ca = 0 }
+            }
+            """;
+
+    @BeforeEach
+    void setUp() throws Exception {
+        writeTopology(TOPOLOGY);
+        succeed("apply", "-auto-approve");
+    }
+
+    @Test
+    void issues_engine_and_client_certificates_and_the_next_plan_is_empty() throws Exception {
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).isPresent();
+        assertThat(world.file("m-0", "/etc/docker/ca.pem")).isEqualTo(world.file("m-2", "/etc/docker/ca.pem"));
+        assertThat(world.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
+                        .orElseThrow())
+                .contains("ListenStream=0.0.0.0:2376");
+        assertThat(directory.resolve(".skep/tls/alice/key.pem")).exists();
+        assertThat(directory.resolve(".skep/tls/bob/cert.pem")).exists();
+        assertNoChanges();
+        String state = expect(0, "state", "pull").out();
+        assertThat(state).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
+    }
+
+    @Test
+    void rotates_the_ca_and_drops_the_previous_one_after_the_overlap() throws Exception {
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1"));
+        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
+
+        RunResult planned = skep.run("plan");
+        assertThat(planned.out())
+                .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
+                .contains("9 to change")
+                .containsSubsequence("Nodes drained, in this order", "(engine restart)");
+        RunResult rotated = expect(0, "apply", "-auto-approve");
+        assertThat(rotated.out())
+                .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).hasValue(before);
+        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+                .hasSize(3);
+        assertNoChanges();
+
+        clock.pause(Duration.ofHours(25));
+        assertThat(skep.run("plan").out()).contains("the overlap with the previous CA has ended");
+        succeed("apply", "-auto-approve");
+        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+                .hasSize(2);
+        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
+        assertNoChanges();
+    }
+
+    @Test
+    void warns_about_and_renews_expiring_certificates_and_rotates_on_request() throws Exception {
+        clock.pause(Duration.ofDays(340));
+        RunResult status = skep.run("status");
+        assertThat(status.out())
+                .contains("CERTIFICATE EXPIRES")
+                .contains("The certificate of the engine on m-0 expires on")
+                .contains("The certificate of client alice expires on");
+        assertThat(skep.run("status", "-json").out())
+                .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
+        assertThat(skep.run("doctor", "-no-ports").out())
+                .contains("The certificate of the engine on m-0 expires on 2027-01-01");
+        assertThat(skep.run("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
+        succeed("apply", "-auto-approve");
+        assertNoChanges();
+        assertThat(skep.run("status").out()).doesNotContain("The certificate of the engine");
+
+        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String clientKey = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
+        succeed("apply", "-auto-approve");
+        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
+        assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(clientKey);
+        assertNoChanges();
+    }
+
+    @Test
+    void a_machine_without_the_ca_key_can_plan_but_cannot_sign() throws Exception {
+        Path keys = directory.resolve(".skep/tls");
+        Files.move(keys, directory.resolve("elsewhere"));
+        assertNoChanges();
+
+        writeTopology(TOPOLOGY.replace(
+                "tls { listen = \"0.0.0.0\" }", "tls {\n listen = \"0.0.0.0\"\n sans = [\"docker.example\"]\n }"));
+        RunResult refused = skep.run("apply", "-auto-approve");
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.out() + refused.err())
+                .contains("Missing CA private key", "engine.m[0]", "Copy the .skep/tls directory");
+
+        Files.move(directory.resolve("elsewhere"), keys);
+        succeed("apply", "-auto-approve");
+        assertNoChanges();
+    }
+
+    @Test
+    void env_and_config_print_the_connection_settings_of_an_engine() {
+        RunResult env = expect(0, "env", "-shell=sh", "m-0");
+        assertThat(env.out())
+                .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
+                .contains("DOCKER_CERT_PATH=" + directory.resolve(".skep/tls/alice"))
+                .contains("eval \"$(");
+        assertThat(expect(0, "env", "-shell=fish", "-client=bob", "m-0").out())
+                .contains("set -gx DOCKER_CERT_PATH '" + directory.resolve(".skep/tls/bob") + "';", "| source");
+        assertThat(expect(0, "env", "-shell=powershell", "-unset").out())
+                .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
+        assertThat(expect(0, "config", "m-1").out())
+                .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
+        assertThat(skep.run("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
+        assertThat(skep.run("env", "m-4").err()).contains("Did you mean");
+        assertThat(skep.run("env", "-client=carol", "m-0").err()).contains("Available clients: alice, bob.");
+        assertThat(skep.run("env", "-shell=dos", "m-0").err()).contains("Supported shells: sh, fish");
+    }
+
+    @Test
+    void docker_contexts_follow_renewals_and_are_removed_with_their_engine() throws Exception {
+        Path dockerConfig = directory.resolve("docker");
+        skep = skep.with(Map.of("DOCKER_CONFIG", dockerConfig.toString()));
+        assertThat(succeed("context", "create", "m-0")).contains("docker context use shop-m-0");
+        succeed("context", "create", "-name=other", "-client=bob", "m-1");
+        Path meta;
+        try (Stream<Path> contextDirectories = Files.list(dockerConfig.resolve("contexts/meta"))) {
+            meta = contextDirectories
+                    .filter(each -> readText(each.resolve("meta.json")).contains("shop-m-0"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        Path files =
+                dockerConfig.resolve("contexts/tls").resolve(meta.getFileName()).resolve("docker");
+        assertThat(readText(meta.resolve("meta.json"))).contains("\"Host\":\"tcp://", "\"SkipTLSVerify\":false");
+        assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
+
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
+        succeed("apply", "-auto-approve");
+        assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
+        succeed("context", "rm", "other");
+        assertThat(skep.run("context", "rm", "other").err())
+                .contains("Docker context \"other\" was not created by skep");
+        succeed("destroy", "-auto-approve");
+        assertThat(files).doesNotExist();
+        assertThat(meta).doesNotExist();
+        assertThat(directory.resolve(".skep/contexts")).doesNotExist();
+    }
+
+    private static String readText(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void removing_the_tls_blocks_removes_all_certificates() throws Exception {
+        writeTopology(
+                TOPOLOGY.replace("tls { listen = \"0.0.0.0\" }", "").replaceFirst("(?s)tls \\{\\n  clients.*", ""));
+        RunResult plan = skep.run("plan");
+        assertThat(plan.out()).contains("client.alice", "tls.authority");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).isEmpty();
+        assertThat(world.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
+        assertThat(directory.resolve(".skep/tls")).doesNotExist();
+        assertNoChanges();
+    }
+
+    @Test
+    void reports_invalid_settings_with_their_location() throws Exception {
+        writeTopology(
+                TOPOLOGY.replace("listen = \"0.0.0.0\"", "sans = [\"a b\"]").replace("\"bob\"", "\"b/c\""));
+        RunResult result = skep.run("validate");
+
+        assertThat(result.exit()).isNotZero();
+        assertThat(result.out() + result.err())
+                .contains(
+                        "tls.listen is required",
+                        "tls.sans contains \"a b\"",
+                        "\"b/c\" is not a valid client name",
+                        "on main.hcl line 5, in engine",
+                        "on main.hcl line 11, in tls");
+    }
+
+    @Test
+    void a_docker_context_is_kept_if_only_the_local_certificates_are_missing() throws Exception {
+        skep = skep.with(Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()));
+        succeed("context", "create", "m-0");
+        Files.move(directory.resolve(".skep/tls/alice"), directory.resolve("moved"));
+        writeTopology(TOPOLOGY + "host \"extra\" {\n driver \"simulated\" {}\n}\n");
+
+        RunResult applied = expect(0, "apply", "-auto-approve", "-target=host.extra");
+
+        ExpectedWarnings.assertRaised(EngineWarnings.DOCKER_CONTEXT_OUTDATED, applied.err());
+        assertThat(applied.err()).contains("Docker context \"shop-m-0\" was not updated", "not on this machine");
+        try (Stream<Path> files = Files.walk(directory.resolve("docker"))) {
+            assertThat(files.filter(file -> file.endsWith("key.pem")).map(TlsTest::readText))
+                    .containsExactly(readText(directory.resolve("moved/key.pem")));
+        }
+        succeed("context", "rm", "shop-m-0");
+    }
+}

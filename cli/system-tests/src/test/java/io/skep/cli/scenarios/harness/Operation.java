@@ -1,0 +1,83 @@
+package io.skep.cli.scenarios.harness;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * One event in a scenario, written as one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
+ *
+ * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
+ *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), or
+ *     {@code repair}, which ends all faults
+ * @param argument a shape or a host name
+ * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts
+ *     only state writes
+ * @param faults the fault rates and seed in the format of {@link io.skep.cli.simulation.HostFaults}, or empty for no
+ *     faults
+ */
+public record Operation(String verb, String argument, int kill, String faults) {
+
+    private static final List<String> FAULT_RATES = List.of(
+            "lose=0.05",
+            "cut=0.05",
+            "fail=0.05",
+            "late=0.1",
+            "lose=0.02,cut=0.02,fail=0.02",
+            "conflict=0.2",
+            "reboot=0.01");
+
+    public static Operation apply(TopologyShape shape) {
+        return new Operation("apply", shape.toString().strip(), 0, "");
+    }
+
+    public static Operation random(SplittableRandom random, TopologyShape shape) {
+        int kind = random.nextInt(20);
+        if (kind == 0) {
+            return new Operation("destroy", "", kill(random), faults(random));
+        } else if (kind < 4 && !shape.hosts().isEmpty()) {
+            return disturbance(random, shape);
+        }
+        return new Operation("apply", shape.toString().strip(), kill(random), faults(random));
+    }
+
+    /** Returns an external event on one of the hosts. */
+    public static Operation disturbance(SplittableRandom random, TopologyShape shape) {
+        List<String> names = List.copyOf(shape.hosts().keySet());
+        String verb = List.of("vanish", "reboot", "cut", "leader", "disk").get(random.nextInt(5));
+        return new Operation(verb, names.get(random.nextInt(names.size())), 0, "");
+    }
+
+    private static int kill(SplittableRandom random) {
+        return random.nextInt(10) < 4 ? 1 + random.nextInt(random.nextBoolean() ? 40 : 400) : 0;
+    }
+
+    private static String faults(SplittableRandom random) {
+        return random.nextInt(10) < 4
+                ? FAULT_RATES.get(random.nextInt(FAULT_RATES.size())) + ",seed=" + random.nextInt(1_000_000)
+                : "";
+    }
+
+    Operation withoutFaults() {
+        return new Operation(verb, argument, kill, "");
+    }
+
+    public Operation withoutKill() {
+        return new Operation(verb, argument, 0, faults);
+    }
+
+    @Override
+    public String toString() {
+        return verb + " " + argument + " | kill=" + kill + " | faults=" + faults;
+    }
+
+    /** Parses the format of {@link #toString}. */
+    public static Operation parse(String line) {
+        String[] parts = line.split(" \\| ", -1);
+        String[] verbAndArgument = parts[0].split(" ", 2);
+        return new Operation(
+                verbAndArgument[0],
+                verbAndArgument.length > 1 ? verbAndArgument[1] : "",
+                Integer.parseInt(parts[1].replace("kill=", "").strip()),
+                parts[2].replaceFirst("faults=", "").strip());
+    }
+}

@@ -1,0 +1,186 @@
+package io.skep.cli.scenarios.harness;
+
+import io.skep.cli.scenarios.invariants.AdviceWorks;
+import io.skep.cli.scenarios.invariants.Invariant;
+import io.skep.cli.simulation.DisasterRun;
+import io.skep.cli.simulation.SimulationHarness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The operations of one simulated run, written one per line. After the last operation, all faults are cleared, the last
+ * desired topology must be reached, and a destroy must then remove everything.
+ */
+public record Scenario(List<Operation> operations) {
+
+    private static final int MAX_ATTEMPTS = 4;
+
+    /** An invariant that did not hold. */
+    public record Violation(String invariant, String detail, Operation operation) {}
+
+    public Scenario {
+        operations = List.copyOf(operations);
+    }
+
+    /** Returns the scenario for a seed, which is deterministic. */
+    public static Scenario random(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<Operation> operations = new ArrayList<>();
+        TopologyShape shape = TopologyShape.random(random);
+        int length = 1 + random.nextInt(3);
+        for (int index = 0; index < length; index++) {
+            operations.add(Operation.random(random, shape));
+            shape = shape.mutate(random);
+        }
+        return new Scenario(operations);
+    }
+
+    /** Runs the scenario and returns the first invariant violation, if any. */
+    public Optional<Violation> run(String name) throws InterruptedException {
+        return run(name, () -> {});
+    }
+
+    /** Runs the scenario like {@link #run(String)}, and calls {@code onKill} after each operation that was killed. */
+    public Optional<Violation> run(String name, Runnable onKill) throws InterruptedException {
+        if (operations.stream().anyMatch(operation -> operation.verb().equals("follow"))) {
+            return runDisasters();
+        }
+        try (SimulationHarness trial = new SimulationHarness(name)) {
+            List<Invariant> invariants = Invariant.all();
+            TopologyShape desired = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+            for (Operation operation : operations) {
+                SimulationHarness.RunResult result = trial.perform(operation);
+                if (trial.wasKilled()) {
+                    onKill.run();
+                }
+                Optional<Violation> violation = checkInvariants(invariants, trial, result);
+                Optional<Operation> consent = AdviceWorks.advisedConsent(result);
+                if (violation.isEmpty() && consent.isPresent()) {
+                    violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
+                }
+                if (violation.isPresent()) {
+                    return violation;
+                }
+                desired = operation.verb().equals("apply") ? TopologyShape.parse(operation.argument()) : desired;
+            }
+            trial.world().repair();
+            Optional<Violation> violation = converge(invariants, trial, Operation.apply(desired));
+            return violation.isPresent()
+                    ? violation
+                    : converge(invariants, trial, new Operation("destroy", "", 0, ""))
+                            .or(() -> trial.machines().isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(new Violation(
+                                            "NothingLeaks", "left behind " + trial.machines(), operations.getLast())));
+        }
+    }
+
+    private Optional<Violation> runDisasters() throws InterruptedException {
+        try (DisasterRun run = new DisasterRun(
+                operations.stream().anyMatch(operation -> operation.verb().equals("backup")))) {
+            for (Operation operation : operations) {
+                try {
+                    run.perform(operation);
+                } catch (AdviceWorks.Violated violated) {
+                    return Optional.of(
+                            new Violation("AdviceWorks", violated.getMessage() + "\n" + run.transcript(), operation));
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Violation> converge(
+            List<Invariant> invariants, SimulationHarness trial, Operation operation) throws InterruptedException {
+        SimulationHarness.RunResult result = trial.perform(operation);
+        for (int attempts = 1; attempts < MAX_ATTEMPTS && !result.isComplete(); attempts++) {
+            Optional<Violation> violation = checkInvariants(invariants, trial, result);
+            if (violation.isPresent()) {
+                return violation;
+            }
+            Optional<Operation> consent = AdviceWorks.advisedConsent(result);
+            if (consent.isPresent()) {
+                violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
+                if (violation.isPresent()) {
+                    return violation;
+                }
+            }
+            result = trial.perform(operation);
+        }
+        return checkInvariants(invariants, trial, result.requiringConvergence());
+    }
+
+    private static Optional<Violation> checkInvariants(
+            List<Invariant> invariants, SimulationHarness trial, SimulationHarness.RunResult result)
+            throws InterruptedException {
+        for (Invariant invariant : invariants) {
+            Optional<String> failure = invariant.findViolation(trial, result);
+            if (failure.isPresent()) {
+                return Optional.of(new Violation(invariant.name(), failure.get(), result.operation()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the smallest scenario that violates the same invariant, found by repeatedly dropping operations, faults
+     * and kills.
+     */
+    public Scenario shrink(String name, String invariant) throws InterruptedException {
+        Scenario best = this;
+        for (boolean improved = true; improved; ) {
+            improved = false;
+            for (Scenario smaller : best.simplifications()) {
+                Optional<Violation> violation = smaller.run(name);
+                if (violation.filter(each -> each.invariant().equals(invariant)).isPresent()) {
+                    best = smaller;
+                    improved = true;
+                    break;
+                }
+            }
+        }
+        return best;
+    }
+
+    private List<Scenario> simplifications() {
+        List<Scenario> smaller = new ArrayList<>();
+        for (int index = 0; index < operations.size(); index++) {
+            // A disaster scenario builds its swarm first.
+            if (operations.size() > 1
+                    && (index > 0 || !operations.getFirst().verb().equals("follow"))) {
+                List<Operation> fewer = new ArrayList<>(operations);
+                fewer.remove(index);
+                smaller.add(new Scenario(fewer));
+            }
+            Operation operation = operations.get(index);
+            for (Operation simpler : List.of(operation.withoutFaults(), operation.withoutKill())) {
+                if (!simpler.equals(operation)) {
+                    List<Operation> others = new ArrayList<>(operations);
+                    others.set(index, simpler);
+                    smaller.add(new Scenario(others));
+                }
+            }
+        }
+        return smaller;
+    }
+
+    @Override
+    public String toString() {
+        return operations.stream().map(each -> each + "\n").collect(Collectors.joining());
+    }
+
+    /**
+     * Parses the format of {@link #toString}. Lines that start with {@code #} are comments that say why the scenario is
+     * kept.
+     */
+    public static Scenario parse(String text) {
+        return new Scenario(text.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Operation::parse)
+                .toList());
+    }
+}

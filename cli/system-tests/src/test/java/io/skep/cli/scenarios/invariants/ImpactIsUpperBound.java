@@ -1,0 +1,158 @@
+package io.skep.cli.scenarios.invariants;
+
+import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.simulation.SimulationHarness;
+import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.effect.TaskStop;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.fake.FakeSwarm;
+import io.skep.swarm.impact.ServiceImpact;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Guarantee 16: a plan's impact names every service whose tasks the apply stops, and every service that it parts from a
+ * volume. What happened is read from the simulated swarm's tasks before and after the run, without the placement model.
+ */
+public final class ImpactIsUpperBound implements Invariant {
+    /** The faults that take hosts down, which stops tasks without skep's doing. */
+    private static final Pattern HOST_FAULTS = Pattern.compile("reboot|gone");
+
+    private Map<String, RunningTask> previous = Map.of();
+
+    /** The tasks of each service when it last had any, because its data stays on their machines while it has none. */
+    private final Map<String, List<RunningTask>> lastRan = new HashMap<>();
+
+    /** A task on a node that is up. {@code machine} is the node's IP address, which a replaced host does not keep. */
+    private record RunningTask(String service, String host, String machine, boolean surges, List<String> volumes) {}
+
+    @Override
+    public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
+        Map<String, RunningTask> current = runningTasks(harness);
+        // Commands such as `skep drain` have no topology, and stop tasks at the operator's explicit request.
+        Optional<String> violation = result.plan()
+                .filter(_ ->
+                        result.shape().isPresent() || result.operation().verb().equals("saved"))
+                .filter(_ -> !HOST_FAULTS.matcher(result.operation().faults()).find())
+                .map(PlanImpact::of)
+                .flatMap(impact -> unnamedStop(impact, current).or(() -> unnamedParting(impact, current, harness)));
+        previous = current;
+        lastRan.putAll(current.values().stream().collect(Collectors.groupingBy(RunningTask::service)));
+        Set<String> existing = objects(harness, "services")
+                .map(service -> service.at("/Spec/Name").asString(""))
+                .collect(Collectors.toSet());
+        lastRan.keySet().retainAll(existing);
+        return violation;
+    }
+
+    private Optional<String> unnamedStop(PlanImpact impact, Map<String, RunningTask> current) {
+        return previous.entrySet().stream()
+                .filter(entry -> !current.containsKey(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(task -> impact.services().stream()
+                        .noneMatch(named -> isAbout(named.service(), task.service()) && explains(named, task, impact)))
+                .findFirst()
+                .map(task -> "the task of " + task.service() + " on " + task.host() + " stopped, but the impact is "
+                        + impact);
+    }
+
+    /** A service that is only rescheduled loses no task on other nodes, except when the extra tasks of a surge end. */
+    private static boolean explains(ServiceImpact named, RunningTask task, PlanImpact impact) {
+        return !named.effects().equals(List.of(TaskStop.RESCHEDULE))
+                || task.surges()
+                || Stream.concat(
+                                impact.drains().stream().flatMap(List::stream).map(PlanImpact.Drain::node),
+                                impact.undrainedRestarts().stream())
+                        .anyMatch(address ->
+                                address.withoutDeposedSuffix().label().equals(task.host()));
+    }
+
+    private Optional<String> unnamedParting(
+            PlanImpact impact, Map<String, RunningTask> current, SimulationHarness harness) {
+        Set<String> machines =
+                harness.machines().stream().map(SimulatedMachine::address).collect(Collectors.toSet());
+        for (List<RunningTask> earlier : lastRan.values()) {
+            String service = earlier.getFirst().service();
+            List<RunningTask> now = current.values().stream()
+                    .filter(task -> task.service().equals(service))
+                    .toList();
+            boolean startedElsewhere = now.stream()
+                    .anyMatch(task ->
+                            earlier.stream().noneMatch(old -> old.machine().equals(task.machine())));
+            for (RunningTask old : earlier) {
+                boolean destroyed = previous.containsValue(old) && !machines.contains(old.machine());
+                boolean left = startedElsewhere
+                        && now.stream().noneMatch(task -> task.machine().equals(old.machine()));
+                for (String volume : old.volumes()) {
+                    boolean unmounted = !now.isEmpty()
+                            && now.stream().noneMatch(task -> task.volumes().contains(volume));
+                    boolean saidLost = harness.volumes().isGivenUp(volume)
+                            || impact.losses().stream()
+                                    .anyMatch(loss -> isAbout(loss.address(), service)
+                                            && loss.volumes().contains(volume));
+                    // A declared volume goes with its service, which VolumesComplete checks.
+                    boolean stays = !harness.volumes().follows(volume);
+                    boolean saidLeft = impact.leavingData().stream()
+                            .anyMatch(named -> isAbout(named.service(), service)
+                                    && named.leftBehind().contains(volume));
+                    if (!saidLost && ((destroyed && stays) || (((left && stays) || unmounted) && !saidLeft))) {
+                        return Optional.of(service + " was parted from " + volume + " on " + old.host()
+                                + ", but the impact is " + impact);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isAbout(Address address, String service) {
+        return address.is("service")
+                && address.withoutDeposedSuffix().dashedName().equals(service);
+    }
+
+    private static Map<String, RunningTask> runningTasks(SimulationHarness harness) {
+        harness.world().swarms().forEach(FakeSwarm::reconcile);
+        Map<String, JsonNode> byId = new HashMap<>();
+        Stream.concat(objects(harness, "nodes"), objects(harness, "services"))
+                .forEach(object -> byId.put(object.path("ID").asString(""), object));
+        Map<String, RunningTask> tasks = new TreeMap<>();
+        objects(harness, "tasks").forEach(task -> {
+            JsonNode node = byId.get(task.path("NodeID").asString(""));
+            JsonNode service = byId.get(task.path("ServiceID").asString(""));
+            if (node != null
+                    && service != null
+                    && task.at("/Status/State").asString("").equals("running")
+                    && node.at("/Status/State").asString("").equals("ready")) {
+                tasks.put(
+                        service.path("ID").asString("") + "/" + task.path("ID").asString(""),
+                        new RunningTask(
+                                service.at("/Spec/Name").asString(""),
+                                node.at("/Description/Hostname").asString(""),
+                                node.at("/Status/Addr").asString(""),
+                                service.at("/Spec/UpdateConfig/Order")
+                                        .asString("")
+                                        .equals("start-first"),
+                                task.at("/Spec/ContainerSpec/Mounts")
+                                        .valueStream()
+                                        .map(mount -> mount.path("Source").asString(""))
+                                        .toList()));
+            }
+        });
+        return tasks;
+    }
+
+    private static Stream<ObjectNode> objects(SimulationHarness harness, String kind) {
+        return harness.world().swarms().stream()
+                .filter(swarm -> !swarm.over() && !harness.abandoned().includes(swarm))
+                .flatMap(swarm -> swarm.objects(kind).stream());
+    }
+}

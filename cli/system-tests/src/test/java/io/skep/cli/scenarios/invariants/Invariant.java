@@ -1,0 +1,49 @@
+package io.skep.cli.scenarios.invariants;
+
+import io.skep.cli.simulation.SimulationHarness;
+import java.util.List;
+import java.util.Optional;
+
+/** A guarantee that must hold after every simulated run, whatever faults occurred during it. */
+public interface Invariant {
+
+    /** Describes how the run that just ended violated this invariant, or returns empty if the invariant held. */
+    Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result)
+            throws InterruptedException;
+
+    /** Returns the name that identifies this invariant in reports. */
+    default String name() {
+        return getClass().getSimpleName();
+    }
+
+    /**
+     * Returns new instances for the guarantees, in the order of docs/architecture.md. Some invariants keep state
+     * between runs, so each harness needs its own instances.
+     */
+    static List<Invariant> all() {
+        return List.of(
+                new StateIntact(),
+                new NothingLeaks(),
+                new ForeignUntouched(),
+                new QuorumHeld(),
+                new GoalReached(),
+                new SettingsOnHosts(),
+                new ProviderObjectsTracked(),
+                new NothingMoreToDo(),
+                new NoSecretsExposed(),
+                new OnlyPlannedSteps(),
+                new SingleWriter(),
+                new NoUnintendedDestroy(),
+                new NodesUnique(),
+                new EndsInTime(),
+                new WithinBatch(),
+                new RefusedEarly(),
+                new AccurateHealthReports(),
+                new ImpactIsUpperBound(),
+                new NoFalseAlarm(),
+                new VolumesComplete(),
+                new ProtectionHolds(),
+                new LossesGoLast(),
+                new ShortViewHidesNothing());
+    }
+}

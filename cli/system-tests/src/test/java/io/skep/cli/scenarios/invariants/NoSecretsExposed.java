@@ -1,0 +1,34 @@
+package io.skep.cli.scenarios.invariants;
+
+import io.skep.cli.scenarios.harness.TopologyShape;
+import io.skep.cli.simulation.SimulationHarness;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Guarantee 7: no secret appears in the state, the journal or a message. The secrets checked here are join tokens,
+ * unlock keys and private keys.
+ */
+public final class NoSecretsExposed implements Invariant {
+
+    private static final List<String> SECRET_MARKERS =
+            List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX);
+
+    private int checkedDocuments;
+    private int checkedMessages;
+
+    @Override
+    public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
+        List<String> documents = harness.store().writtenTexts();
+        List<String> messages = harness.messages();
+        Optional<String> leak = Stream.concat(
+                        documents.subList(checkedDocuments, documents.size()).stream(),
+                        messages.subList(checkedMessages, messages.size()).stream())
+                .filter(text -> SECRET_MARKERS.stream().anyMatch(text::contains))
+                .findFirst();
+        checkedDocuments = documents.size();
+        checkedMessages = messages.size();
+        return leak;
+    }
+}

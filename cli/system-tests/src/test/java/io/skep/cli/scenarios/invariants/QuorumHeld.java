@@ -1,0 +1,15 @@
+package io.skep.cli.scenarios.invariants;
+
+import io.skep.cli.simulation.SimulationHarness;
+import java.util.Optional;
+
+/** Guarantee 4: the reachable managers have quorum at every moment. */
+public final class QuorumHeld implements Invariant {
+
+    @Override
+    public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
+        return harness.violations().stream()
+                .filter(violation -> violation.startsWith("QuorumHeld"))
+                .findFirst();
+    }
+}

@@ -1,0 +1,60 @@
+package io.skep.cli.scenarios.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.Fleet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests mistakes with {@code count} and {@code for_each}. */
+class InstancesTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blue\\n", "a\\rb", "a\\u0085", "a\\u2028b"})
+    void a_key_with_a_line_break_is_refused(String key) throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("count = 2", "for_each = { \"" + key + "\" = 1 }");
+
+        assertThat(fleet.runExpecting(1, "plan")).contains("contains a line break");
+    }
+
+    @Test
+    void the_instances_of_modules_and_their_blocks_are_limited_together() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        Files.writeString(
+                Files.createDirectory(directory.resolve("part")).resolve("main.hcl"),
+                "config \"page\" {\n count = 10000\n value = \"x\"\n}\n");
+        fleet.edit("swarm {}", "swarm {}\nmodule \"part\" {\n source = \"./part\"\n count = 10000\n}");
+
+        assertThat(fleet.runExpecting(1, "validate")).containsOnlyOnce("Too many instances");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host \"db\" { count = 1\n", "host \"database\" {\n"})
+    void a_named_host_at_a_new_address_is_not_called_a_strangers(String header) throws IOException {
+        Fleet fleet = new Fleet(directory, "host \"db\" {\nname = \"db\"\ndriver \"simulated\" {}\n}\n");
+        fleet.edit("host \"db\" {\n", header.replace("{ count", "{\ncount"));
+
+        assertThat(fleet.runExpecting(1, "plan"))
+                .contains("cannot be moved", "declare it as host.db again")
+                .doesNotContain("recover");
+    }
+
+    @Test
+    void a_key_with_another_control_character_leaves_the_fleet_usable() throws IOException {
+        Fleet fleet = new Fleet(
+                directory,
+                "host \"extra\" {\nfor_each = toset([\"a\\tb\\u001b\"])\nname = \"extra\"\ndriver \"simulated\" {}\n}\n");
+
+        fleet.runSuccessfully("status");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+    }
+}

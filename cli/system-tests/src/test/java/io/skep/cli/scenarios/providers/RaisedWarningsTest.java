@@ -1,0 +1,177 @@
+package io.skep.cli.scenarios.providers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.components.Components;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.warning.CommandWarnings;
+import io.skep.plans.provider.FakeCloudProvider;
+import io.skep.plans.simulated.Fate;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.warning.PlanWarnings;
+import io.skep.plans.warning.ProviderWarnings;
+import io.skep.plans.warning.TopologyWarnings;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Small topologies that each cause one warning about their files, their variables or their state. */
+class RaisedWarningsTest {
+    private static final String TERRAFORM_FILES = "skep { terraform_files = true }\n";
+    private static final String VARIABLE = "variable \"size\" { default = 1 }\n";
+    private static final String CHECK = """
+            check "capacity" {
+              assert {
+                condition     = var.size > 1
+                error_message = "Too small."
+              }
+            }
+            """;
+    private static final String HOST = """
+            variable "user" { sensitive = %s }
+            host "a" {
+              name = var.user
+              driver "simulated" {}
+            }
+            """;
+
+    private final FakeCloudProvider provider = new FakeCloudProvider(Fate.NONE);
+    private ProviderProject project;
+
+    @BeforeEach
+    void createProject(@TempDir Path directory) {
+        project = new ProviderProject(directory, Components.real().with(provider));
+    }
+
+    private static String object(String label, String name, String more) {
+        return "resource \"fake_object\" \"%s\" {\nname = \"%s\"\n%s\n}\n".formatted(label, name, more);
+    }
+
+    @Test
+    void a_failed_check_is_named_also_in_the_compact_form() throws IOException {
+        String plan = project.write(VARIABLE + CHECK).run(0, "plan", "-compact-warnings");
+
+        ExpectedWarnings.assertRaised(PlanWarnings.CHECK_FAILED, plan);
+        assertThat(plan).contains("Check failed: capacity");
+    }
+
+    @Test
+    void a_deprecated_variable_warns_only_if_it_is_set() throws IOException {
+        project.write("variable \"size\" {\ndefault = 1\ndeprecated = \"Use count.\"\n}\n");
+
+        assertThat(project.run(0, "plan")).doesNotContain("Warning");
+        ExpectedWarnings.assertRaised(TopologyWarnings.DEPRECATED_VARIABLE, project.run(0, "plan", "-var=size=2"));
+    }
+
+    @Test
+    void a_tfvars_file_is_not_loaded_without_terraform_files() throws IOException {
+        project.write(VARIABLE).write("terraform.tfvars", "size = 2\n");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.TFVARS_NOT_LOADED, project.run(0, "plan"));
+    }
+
+    @Test
+    void status_reports_an_undeclared_variable_in_a_tfvars_file() throws IOException {
+        project.write("main.hcl", TERRAFORM_FILES).write("main.tf", VARIABLE).apply();
+        project.write("terraform.tfvars", "sise = 2\n");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.VARIABLE_NOT_DECLARED, project.run(0, "status"));
+    }
+
+    @Test
+    void a_lone_carriage_return_is_reported() throws IOException {
+        project.write(VARIABLE).write("skep.skepvars", "# comment\rsize = 2\n");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.UNSUPPORTED_LINE_ENDING, project.run(0, "plan"));
+    }
+
+    @Test
+    void a_removed_block_in_a_tf_file_should_say_whether_it_destroys() throws IOException {
+        project.write("main.hcl", TERRAFORM_FILES).write("main.tf", "removed { from = terraform_data.old }\n");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.REMOVED_WITHOUT_LIFECYCLE, project.run(0, "plan"));
+    }
+
+    @Test
+    void a_value_that_the_state_needs_is_marked_when_it_becomes_sensitive() throws IOException {
+        project.write(HOST.formatted(false)).apply("-var=user=walnut");
+
+        String plan = project.write(HOST.formatted(true)).run(0, "plan", "-var=user=walnut");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.SENSITIVE_VALUE_IN_CLEAR, plan);
+        ExpectedWarnings.assertRaised(PlanWarnings.STATE_LACKS_SENSITIVE_MARKS, plan);
+        assertThat(plan).contains("will mark sensitive values");
+    }
+
+    @Test
+    void an_output_that_becomes_sensitive_stays_in_earlier_generations() throws IOException {
+        String topology =
+                "variable \"word\" { sensitive = %1$s }\noutput \"word\" {\nvalue = var.word\nsensitive = %1$s\n}\n";
+        project.write(topology.formatted(false)).apply("-var=word=walnut");
+
+        String applied = project.write(topology.formatted(true)).apply("-var=word=walnut");
+
+        ExpectedWarnings.assertRaised(PlanWarnings.STATE_HOLDS_SECRETS, applied);
+        ExpectedWarnings.assertRaised(CommandWarnings.SECRETS_IN_GENERATIONS, applied);
+    }
+
+    @Test
+    void a_targeted_plan_names_the_dependent_that_it_leaves_out() throws IOException {
+        String note = object("note", "note", "value = fake_object.page.id");
+        project.write(object("page", "old", "") + note).apply();
+
+        project.write(object("page", "new", "") + note);
+
+        ExpectedWarnings.assertRaised(
+                PlanWarnings.DEPENDENTS_LEFT_OUT, project.run(0, "plan", "-target=fake_object.page"));
+    }
+
+    @Test
+    void a_triggered_replacement_that_was_interrupted_is_reported() throws IOException {
+        String lifecycle = "lifecycle {\ncreate_before_destroy = true\nreplace_triggered_by = [fake_object.trigger]\n}";
+        String trigger = object("trigger", "trigger", "");
+        project.write(trigger + object("page", "old", lifecycle)).apply();
+        provider.reject("late");
+        project.write(trigger
+                        + object("page", "new", lifecycle)
+                        + object("late", "late", "value = fake_object.page.id"))
+                .run(ExitCode.PARTIAL.number(), "apply", "-auto-approve");
+        // This leaves what a killed apply does: a deposed object without a successor.
+        project.run(0, "state", "rm", "fake_object.page");
+
+        project.write(trigger + object("page", "old", lifecycle));
+
+        ExpectedWarnings.assertRaised(PlanWarnings.REPLACEMENT_INTERRUPTED, project.run(0, "plan"));
+    }
+
+    @Test
+    void status_says_that_the_state_stands_in_for_a_missing_provider() throws IOException {
+        project.write(object("page", "old", "")).apply();
+        project.environment.remove("SKEP_PLUGIN_DIR");
+
+        project.write("resource \"random_pet\" \"name\" {}\n");
+
+        ExpectedWarnings.assertRaised(ProviderWarnings.PROVIDER_UNUSABLE, project.run(0, "status"));
+    }
+
+    @Test
+    void a_takeover_says_that_the_next_plan_is_refused() throws IOException {
+        project = new ProviderProject(project.directory, Components.real());
+        project.write("main.tf", """
+                resource "terraform_data" "kept" {}
+                resource "terraform_data" "new" {
+                  provisioner "local-exec" { command = "true" }
+                }
+                """).write("old.json", """
+                {"version": 4, "terraform_version": "1.12.6", "serial": 3, "lineage": "first", "resources": [
+                  {"mode": "managed", "type": "terraform_data", "name": "kept",
+                   "provider": "provider[\\"terraform.io/builtin/terraform\\"]",
+                   "instances": [{"schema_version": 0, "attributes": {"id": "kept"}}]}]}
+                """);
+
+        ExpectedWarnings.assertRaised(
+                ProviderWarnings.TAKEOVER_PLAN_REFUSED, project.run(0, "adopt", "-terraform=old.json"));
+    }
+}

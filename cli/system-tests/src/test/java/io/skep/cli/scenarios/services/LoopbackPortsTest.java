@@ -1,0 +1,103 @@
+package io.skep.cli.scenarios.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.Fleet;
+import io.skep.swarm.warning.StackWarnings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a port which a Compose file keeps to loopback is not published without consent. */
+class LoopbackPortsTest {
+    private static final String CONSENT = "accept_warnings = { port-on-all-addresses = \"A firewall closes it.\" }";
+    private static final String REFUSAL = "Private port would become public";
+    private static final String HAZARD = StackWarnings.PORT_ON_ALL_ADDRESSES.label();
+    private static final String PRIVATE = "'127.0.0.1:5432:5432'";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PRIVATE,
+                "'127.0.0.2::5432'",
+                "'[::1]:5432-5433:5432-5433/udp'",
+                "{ target: 5432, published: 5432, host_ip: '::1', mode: host }"
+            })
+    void a_plan_that_would_publish_the_port_is_refused_until_the_stack_consents(String port) throws IOException {
+        Fleet fleet = deploy("", "");
+        writeService("db:1", port);
+
+        assertThat(fleet.runExpecting(8, "apply", "-auto-approve"))
+                .contains(REFUSAL, "compose.yaml", "remove the entry", "accept_warnings")
+                .doesNotContain(HAZARD);
+
+        fleet.edit("stack \"shop\" {", "stack \"shop\" { " + CONSENT);
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("Warning:");
+    }
+
+    @Test
+    void a_new_service_is_refused_too_even_if_its_stack_has_values_that_are_hidden() throws IOException {
+        Files.writeString(directory.resolve("password"), "tiger-lily-9");
+        Fleet fleet = deploy("environment = { PASSWORD = sensitive(file(\"password\")) }", "");
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                "services: { other: { image: 'db:1', environment: [PASSWORD], ports: [" + PRIVATE + "] } }");
+
+        assertThat(fleet.runExpecting(8, "plan", "-refresh=false")).contains(REFUSAL);
+    }
+
+    @Test
+    void a_service_that_publishes_the_port_keeps_it_and_the_hazard_but_gets_no_other() throws IOException {
+        Fleet fleet = deploy(CONSENT, PRIVATE);
+        fleet.edit(CONSENT, "");
+        assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).contains(HAZARD);
+
+        writeService("db:2", PRIVATE);
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains(HAZARD);
+        fleet.runSuccessfully("plan", "-replace=service.shop_db");
+        fleet.swarm()
+                .removeByHand(
+                        "services",
+                        fleet.swarm().objects("services").getFirst().path("ID").asString());
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        writeService("db:2", "'127.0.0.1:5432-5433:5432-5433'");
+        assertThat(fleet.runExpecting(8, "plan")).contains(REFUSAL);
+    }
+
+    @Test
+    void a_later_file_that_publishes_the_port_on_all_addresses_needs_no_consent() throws IOException {
+        Fleet fleet = deploy("", "");
+        writeService("db:1", PRIVATE);
+        Files.writeString(directory.resolve("public.yaml"), "services: { db: { ports: ['5432:5432'] } }");
+        fleet.edit("\"compose.yaml\"", "[\"compose.yaml\", \"public.yaml\"]");
+
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain(HAZARD);
+    }
+
+    @Test
+    void a_port_for_another_address_is_only_a_hazard() throws IOException {
+        Fleet fleet = deploy("", "");
+        writeService("db:1", "'10.0.0.5:5432:5432'");
+
+        assertThat(fleet.runSuccessfully("plan")).contains(HAZARD);
+    }
+
+    private Fleet deploy(String settings, String port) throws IOException {
+        writeService("db:1", port);
+        return new Fleet(directory, "stack \"shop\" { compose = \"compose.yaml\"  " + settings + " }");
+    }
+
+    private void writeService(String image, String port) throws IOException {
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                "services: { db: { image: '" + image + "', ports: [" + port + "] } }");
+    }
+}

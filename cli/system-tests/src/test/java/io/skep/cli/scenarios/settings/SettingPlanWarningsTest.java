@@ -1,0 +1,107 @@
+package io.skep.cli.scenarios.settings;
+
+import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.Fleet;
+import io.skep.provision.warning.EngineWarnings;
+import io.skep.provision.warning.SettingWarnings;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the warnings about settings and engines that need a whole plan, and that their blocks accept them. */
+class SettingPlanWarningsTest {
+    private static final String LATE = """
+            swarm {}
+            host "late" {
+              driver "simulated" {}
+              engine { %s }
+              swarm { %s }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void one_block_accepts_a_warning_for_all_of_its_hosts() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                file "app" { path = "/etc/systemd/system/app.service"  content = "[Install]\\n" }
+                """);
+        fleet.edit("swarm {}", """
+                swarm {}
+                unit "app" { content = "[Install]\\n" }
+                """);
+        String plan = fleet.runSuccessfully("plan");
+        assertRaised(SettingWarnings.SETTINGS_OVERLAP, plan);
+        assertThat(plan).containsOnlyOnce(SettingWarnings.SETTINGS_OVERLAP.label());
+
+        fleet.edit("unit \"app\" {", "unit \"app\" { accept_warnings = { settings-overlap = \"They agree.\" } ");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
+    }
+
+    @Test
+    void a_setting_that_uses_or_follows_a_removed_one_is_reported() throws IOException {
+        String mount = "mount \"data\" { path = \"/data\"  device = \"tmpfs\"  type = \"tmpfs\" }\n";
+        String file = "file \"motd\" { path = \"/etc/motd\"  content = \"hello\" }\n";
+        Fleet fleet = new Fleet(directory, mount + file + "file \"note\" { path = \"/data/note\"  content = \"x\" }\n");
+        fleet.edit(mount, "");
+        fleet.edit(file, file.replace("file", "line"));
+
+        String plan = fleet.runSuccessfully("plan");
+
+        assertRaised(SettingWarnings.SETTING_NEEDS_REMOVED, plan);
+        assertRaised(SettingWarnings.SETTING_AWAITS_REMOVAL, plan);
+    }
+
+    @Test
+    void a_new_host_is_warned_of_an_unknown_owner_and_an_impossible_order() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("swarm {}", LATE.formatted("", "role = \"worker\"") + """
+                service "web" { image = "web:1"  depends_on = [host.late] }
+                file "early" {
+                  hosts         = [host.late]
+                  path          = "/etc/early"
+                  content       = "x"
+                  owner         = "ann"
+                  before_engine = true
+                  depends_on    = [service.web]
+                }
+                """);
+
+        String plan = fleet.runSuccessfully("plan");
+
+        assertRaised(SettingWarnings.SETTING_NEEDS_MISSING, plan);
+        assertRaised(SettingWarnings.SETTING_OUT_OF_ORDER, plan);
+    }
+
+    @Test
+    void ignored_content_is_reported_until_the_state_records_it() throws IOException {
+        Fleet fleet = new Fleet(directory, "file \"motd\" { path = \"/etc/motd\"  content = \"hello\" }\n");
+        fleet.edit("\"hello\"", "\"hello\"  lifecycle { ignore_changes = [content] }");
+        assertRaised(SettingWarnings.IGNORED_CONTENT_UNRECORDED, fleet.runSuccessfully("plan"));
+
+        fleet.runSuccessfully("apply", "-refresh-only", "-auto-approve");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
+    }
+
+    @Test
+    void the_host_block_accepts_the_warnings_about_its_engine() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit(
+                "swarm {}",
+                LATE.formatted(
+                        "version = \"29.8.1\"  data_root = \"/opt/docker\"  proxy { http = \"http://proxy.example:3128\" }",
+                        "role = \"manager\"  advertise_addr = \"203.0.113.7\""));
+        String plan = fleet.runSuccessfully("plan");
+        assertRaised(EngineWarnings.IMAGES_OUTSIDE_DATA_ROOT, plan);
+        assertRaised(EngineWarnings.MANAGER_BEHIND_PROXY, plan);
+
+        fleet.edit(
+                "host \"late\" {",
+                "host \"late\" { accept_warnings = { images-outside-data-root = \"Small.\", manager-behind-proxy = \"Routed.\" }");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("images-outside-data-root", "manager-behind-proxy");
+    }
+}

@@ -1,5 +1,0 @@
-/** skep's guarantees, each as an invariant that is checked after a run on a simulated fleet. */
-@NullMarked
-package io.skep.cli.simulated.invariants;
-
-import org.jspecify.annotations.NullMarked;
