@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -60,7 +63,7 @@ public final class EditorClient implements AutoCloseable {
     private final Map<Path, Integer> versions = new HashMap<>();
     private final Map<Path, PublishDiagnosticsParams> published = new HashMap<>();
     private final List<String> messages = new ArrayList<>();
-    private final StringBuffer transcript = new StringBuffer();
+    private final Queue<String> transcript = new ConcurrentLinkedQueue<>();
     private final OutputStream toServer;
     private final Future<Boolean> endedCleanly;
     private final LanguageServer server;
@@ -73,7 +76,7 @@ public final class EditorClient implements AutoCloseable {
         this.endedCleanly = endedCleanly;
         Launcher<LanguageServer> launcher = LSPLauncher.createClientLauncher(
                 new Notifications(), fromServer, toServer, listener, consumer -> message -> {
-                    transcript.append(message);
+                    transcript.add(message.toString());
                     consumer.consume(message);
                 });
         var _ = launcher.startListening();
@@ -196,15 +199,15 @@ public final class EditorClient implements AutoCloseable {
     /** Waits for the diagnostics of an open file's latest version. Those of the other files have arrived by then. */
     public synchronized List<Diagnostic> diagnostics(Path file) {
         waitUntil(() -> published.containsKey(file)
-                && versions.get(file).equals(published.get(file).getVersion()));
-        return published.get(file).getDiagnostics();
+                && Objects.equals(versions.get(file), published.get(file).getVersion()));
+        return Objects.requireNonNull(published.get(file)).getDiagnostics();
     }
 
     /** Waits until the diagnostics of a file, which need not be open, meet a condition. */
     public synchronized List<Diagnostic> diagnostics(Path file, Predicate<List<Diagnostic>> condition) {
         waitUntil(() -> published.containsKey(file)
                 && condition.test(published.get(file).getDiagnostics()));
-        return published.get(file).getDiagnostics();
+        return Objects.requireNonNull(published.get(file)).getDiagnostics();
     }
 
     /** Returns the diagnostics that the editor shows now, by file. */
@@ -222,7 +225,7 @@ public final class EditorClient implements AutoCloseable {
 
     /** Returns every message so far, of both sides, as JSON. */
     public String transcript() {
-        return transcript.toString();
+        return String.join("\n", transcript);
     }
 
     /** Waits for the answer to a request. */

@@ -141,7 +141,7 @@ class EditorDiagnosticsTest {
 
         editor.change(module, "variable \"count_of\" { default = 1 }\n").diagnostics(module);
 
-        assertThat(messages(editor.shown().get(main)))
+        assertThat(messages(editor.shown().getOrDefault(main, List.of())))
                 .singleElement()
                 .asString()
                 .contains("no variable \"size\"");
@@ -258,7 +258,7 @@ class EditorDiagnosticsTest {
                 .getRight()
                 .getEdit()
                 .getChanges()
-                .get(EditorClient.id(main).getUri())
+                .getOrDefault(EditorClient.id(main).getUri(), List.of())
                 .getFirst();
         assertThat(document.text()
                                 .substring(

@@ -17,7 +17,7 @@ public record ShownCommand(String command, List<String> shownLines) {
     /** Splits the body of a block at its prompts. */
     public static List<ShownCommand> parse(String body) {
         List<ShownCommand> commands = new ArrayList<>();
-        for (String part : body.split("(?m)^(?=\\$ )")) {
+        for (String part : body.split("(?m)^(?=\\$ )", -1)) {
             if (!part.startsWith(PROMPT)) {
                 throw new AssertionError("A console block must start with \"$ \":\n" + body);
             }

@@ -71,9 +71,9 @@ record DiagnosticPlaces(Path directory, EditorSnapshot files, LoadedTopology loa
                 .flatMap(topology -> topology.resources().values().stream())
                 .filter(resource -> text.contains(resource.address().toString())
                         && LOCATION.matcher(resource.location()).matches())
-                .min(Comparator.comparing((Resource resource) ->
+                .min(Comparator.comparingInt((Resource resource) ->
                                 text.indexOf(resource.address().toString()))
-                        .thenComparing(
+                        .thenComparingInt(
                                 resource -> -resource.address().toString().length()));
     }
 

@@ -81,7 +81,7 @@ public final class QuickFixes {
                 .filter(word -> !word.group().equals(name) && word.group().contains(".") == name.contains("."))
                 .filter(word ->
                         NameSuggester.closest(word.group(), List.of(name)).isPresent())
-                .min(Comparator.comparing(word -> Math.abs(word.group().length() - name.length())));
+                .min(Comparator.comparingInt(word -> Math.abs(word.group().length() - name.length())));
     }
 
     /** Returns the name in a text that has no other, such as another tool's word for a field. */

@@ -66,7 +66,7 @@ final class TopologyRoots {
                     .forEach(candidate -> called.put(candidate, directoriesReadBy(candidate)));
             return called.entrySet().stream()
                     .filter(entry -> entry.getValue().contains(module))
-                    .min(Comparator.comparing((Map.Entry<Path, Set<Path>> entry) ->
+                    .min(Comparator.comparingInt((Map.Entry<Path, Set<Path>> entry) ->
                                     -entry.getValue().size())
                             .thenComparing(Map.Entry::getKey))
                     .map(Map.Entry::getKey);

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -84,7 +84,7 @@ final class ReferenceNames {
 
     /** Returns what can start a reference. */
     List<LanguageElement> roots() {
-        SortedSet<String> groups = new TreeSet<>(bound.keySet());
+        Set<String> groups = new TreeSet<>(bound.keySet());
         List<LanguageElement> roots = new ArrayList<>();
         for (BlockType type : schemas.types()) {
             for (BlockInFile found : module.blocks(type.name())) {
