@@ -34,13 +34,22 @@
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- docs/development/README.md explains the tags. -->
-    <tests.excluded>lab,plugins,slow,apk</tests.excluded>
+    <!-- By default, only the short tests that need nothing but a JDK run. docs/development/README.md explains the tags. -->
+    <tests.excluded>tools,long,soak,lab,plugins,slow,apk</tests.excluded>
+    <!-- Java then looks up names in that file only, and never asks DNS. -->
+    <tests.without.dns>-Djdk.net.hosts.file=/etc/hosts</tests.without.dns>
+    <!-- The programs that tests start get a proxy on a port on which nothing can listen. -->
+    <tests.proxy>http://127.0.0.1:0</tests.proxy>
+    <tests.unproxied>localhost,127.0.0.1,::1,127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16</tests.unproxied>
+    <!-- The package mirrors from which tests on real hosts build their images. ./dev names them. -->
+    <tests.mirrors>localhost</tests.mirrors>
     <!-- How many test classes of a module run at once. Each JVM has to warm up, so only the large modules have several. -->
     <tests.forks>1</tests.forks>
     <!-- The optimizing JIT compiler costs more than it gains, even in cli/system-tests. ./dev soak turns it on. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.heap/>
+    <tests.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</tests.installation>
+    <build.path>target</build.path>
 
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -522,10 +531,11 @@
           <!-- In the last module, this starts the slow tests on real hosts first. -->
           <runOrder>alphabetical</runOrder>
           <!-- Testcontainers uses native code to reach the engine's socket. -->
-          <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${tests.compiler} ${tests.heap} ${tests.without.dns} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
-            <skep.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</skep.installation>
+            <skep.build>${build.path}</skep.build>
+            <skep.installation>${tests.installation}</skep.installation>
             <!-- Otherwise Nagle's algorithm delays each response of a mock server by 40 ms. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
           </systemPropertyVariables>
@@ -554,6 +564,13 @@
             <AWS_CONFIG_FILE>${project.build.directory}/no-credentials</AWS_CONFIG_FILE>
             <AWS_SHARED_CREDENTIALS_FILE>${project.build.directory}/no-credentials</AWS_SHARED_CREDENTIALS_FILE>
             <CLOUDSDK_CONFIG>${project.build.directory}/no-credentials</CLOUDSDK_CONFIG>
+            <!-- Child processes stay on this machine. LocalNetworkOnly does the same for the tests' own JVMs. -->
+            <SKEP_JAVA_OPTS>${tests.without.dns}</SKEP_JAVA_OPTS>
+            <https_proxy>${tests.proxy}</https_proxy>
+            <HTTPS_PROXY>${tests.proxy}</HTTPS_PROXY>
+            <no_proxy>${tests.unproxied},${tests.mirrors}</no_proxy>
+            <NO_PROXY>${tests.unproxied},${tests.mirrors}</NO_PROXY>
+            <CHECKPOINT_DISABLE>1</CHECKPOINT_DISABLE>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -682,6 +699,9 @@
           <name>quick</name>
         </property>
       </activation>
+      <properties>
+        <build.path>target/quick</build.path>
+      </properties>
       <build>
         <directory>${project.basedir}/target/quick</directory>
       </build>

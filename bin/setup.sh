@@ -105,7 +105,7 @@ find_maven() {
 build_jars() (
     cd "$home"
     for built in ./*/target ./*/target/quick ./*/*/target ./*/*/target/quick; do rm -rf "$built/lib" "$built"/*.jar; done
-    mvn -B -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -T 1C package "$@"
+    mvn -B -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -T 1C verify "$@"
 )
 
 # The tests compare with ssh and make keys with ssh-keygen.

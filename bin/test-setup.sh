@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # What tests need around them: a clean environment, programs, host images and an installation of skep. Sourced by ./dev.
 
+# How the classes under test are built, and where. ./dev test changes both, to run the classes that the build checks have compiled.
+build_profile=-Dquick build_directory=target/quick
+
 # Removes what would let a test act as the developer, or change what skep does in it. pom.xml turns off metadata services.
 clean_environment() {
     unset "${!AWS_@}" "${!AZURE_@}" "${!CLOUDSDK_@}" "${!CLOUDSTACK_@}" "${!DIGITALOCEAN_@}" "${!GCE_@}" "${!GCLOUD_@}" \
@@ -275,8 +278,20 @@ prepare_area() {
 
 # stage_installation MAVEN-ARGUMENT...: the installation that tests run and packages are made of.
 stage_installation() {
-    build_jars -Dquick "$@"
-    bin/stage.sh target/quick "$PWD/target/stage/skep" jlink
+    build_jars "$build_profile" "$@"
+    stage_built_jars
+}
+
+stage_built_jars() {
+    bin/stage.sh "$build_directory" "$PWD/target/stage/skep" jlink
+}
+
+# Prints the hosts from which the programs of tests on real hosts may download: apt's mirrors, conda-forge and npm's registry.
+package_mirrors() {
+    {
+        cat /etc/apt/sources.list /etc/apt/sources.list.d/* 2>/dev/null | grep -i debian || :
+        echo "${SKEP_CONDA_FORGE:-https://conda.anaconda.org} https://registry.npmjs.org"
+    } | grep -oE 'https?://[^/ ]+' | sed -E 's,.*[/@],,' | sort -u | paste -sd , -
 }
 
 # Prints the totals of all Surefire reports. Fails when no test ran.

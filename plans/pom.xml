@@ -110,6 +110,7 @@
             <configuration>
               <includes>
                 <include>io/skep/plans/testing/**</include>
+                <include>io/skep/plans/soak/Soak.class</include>
                 <include>junit-platform.properties</include>
                 <include>META-INF/services/**</include>
                 <include>io/skep/plans/fake/**</include>

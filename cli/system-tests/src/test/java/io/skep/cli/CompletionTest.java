@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FakeFleetFixture;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the shell completion script. */
+@Tag("tools")
 class CompletionTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }

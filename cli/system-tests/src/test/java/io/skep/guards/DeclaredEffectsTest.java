@@ -50,13 +50,15 @@ class DeclaredEffectsTest {
             "\"ForceNewCluster\", true",
             "\\(\\s*context,\\s*\"(stop|erase|retire)\""));
 
+    /** Shared, because it remembers the calls that it has resolved. */
+    private static final EffectGate GATE = new EffectGate();
+
     @Test
     void every_step_declares_the_effects_of_the_calls_that_it_can_reach() {
-        EffectGate gate = new EffectGate();
         List<JavaClass> steps = steps().toList();
 
         assertThat(steps).hasSizeGreaterThan(80);
-        assertThat(steps.stream().flatMap(step -> gate.undeclaredCalls(step, gate.declaredBy(step)).stream()))
+        assertThat(steps.stream().flatMap(step -> GATE.undeclaredCalls(step, GATE.declaredBy(step)).stream()))
                 .isEmpty();
     }
 
@@ -72,14 +74,13 @@ class DeclaredEffectsTest {
         "PackRaft, RestartsEngine, RaftCommands.pack"
     })
     void a_step_fails_with_its_declaration_taken_out(String name, String effects, String call) {
-        EffectGate gate = new EffectGate();
         JavaClass step = steps().filter(type -> type.getSimpleName().equals(name))
                 .findFirst()
                 .orElseThrow();
-        List<String> declared = new ArrayList<>(gate.declaredBy(step));
+        List<String> declared = new ArrayList<>(GATE.declaredBy(step));
 
         assertThat(declared.removeAll(List.of(effects.split(" ")))).isTrue();
-        assertThat(gate.undeclaredCalls(step, Set.copyOf(declared))).anyMatch(violation -> violation.contains(call));
+        assertThat(GATE.undeclaredCalls(step, Set.copyOf(declared))).anyMatch(violation -> violation.contains(call));
     }
 
     @Test

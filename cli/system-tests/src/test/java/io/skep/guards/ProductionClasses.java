@@ -4,8 +4,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
 /** The main classes of all modules, imported once for all build checks. */
-final class ProductionClasses {
-    static final JavaClasses ALL = new ClassFileImporter()
+public final class ProductionClasses {
+    public static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
             .importPackages("io.skep");
 

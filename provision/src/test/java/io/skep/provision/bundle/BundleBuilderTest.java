@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class BundleBuilderTest {
         assertThat(listFiles()).containsExactly("site.skepbundle");
     }
 
+    @Tag("tools")
     @Test
     void reports_a_full_disk_and_deletes_the_partial_bundle() throws Exception {
         Path packages = Files.createDirectory(directory.resolve("packages"));

@@ -33,6 +33,8 @@ public record LocalShell(Path directory) {
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         shell.environment().merge("PATH", directory.toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
+        // The scripts skip their DNS checks behind a proxy. Stubs play the programs that would use the network.
+        shell.environment().keySet().removeIf(name -> name.matches("(?i)https?_proxy"));
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Result(process.waitFor(), output);

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("tools")
 class LoginsTest extends SshServerFixture {
     @Test
     void a_key_that_is_wrong_public_or_missing_is_a_refusal() throws IOException {

@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The login shell, and whatever it prints, must not affect commands. */
 @Timeout(60)
+@Tag("tools")
 class LoginShellTest extends SshServerFixture {
 
     private static final String SPECIAL_CHARACTERS =

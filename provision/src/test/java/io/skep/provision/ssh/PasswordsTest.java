@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests login and sudo passwords against an in-process server. */
 @Timeout(60)
+@Tag("tools")
 class PasswordsTest extends SshServerFixture {
 
     @Test

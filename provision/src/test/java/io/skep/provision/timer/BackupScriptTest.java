@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the backup script as its schedule would. */
 @Tag("long")
+@Tag("tools")
 class BackupScriptTest extends BackupScriptFixture {
 
     @Test

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script against a stub of the Engine API, for the races and failures that real hosts do not produce on demand. */
+@Tag("tools")
 class JobScriptTest {
 
     /** An update stores the spec, unless another manager's is waiting to win. Each listing of tasks takes the next line. */

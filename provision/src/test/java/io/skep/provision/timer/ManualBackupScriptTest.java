@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the backup script as skep does, and checks what skep foresees of its retention against the real restic. */
 @Tag("long")
+@Tag("tools")
 class ManualBackupScriptTest extends BackupScriptFixture {
 
     private static final String MANUAL = TIMER + " now manual L1";

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script on days that the test chooses, against a stub that prints what the CLI of Docker 29 does. */
+@Tag("tools")
 class PruneScriptTest {
 
     private static final String DOCKER = """

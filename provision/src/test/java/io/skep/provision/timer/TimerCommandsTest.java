@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs and removes timers in a local shell, below a directory that stands for the host's root. */
+@Tag("tools")
 class TimerCommandsTest {
 
     private static final String EXCEPTIONS = "etc/needrestart/conf.d/skep-timers.conf";

@@ -18,10 +18,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests reading backup files that are intact, truncated, tampered with, or encrypted with another key. */
+@Tag("tools")
 class BackupFileTest {
 
     private static final StateEncryption KEY = StateEncryption.with(new Passphrase("a passphrase for tests"));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.skep.cli.components.Components;
+import io.skep.guards.ProductionClasses;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.keys.KeyBundle;
 import io.skep.plans.core.model.Change;
@@ -42,10 +42,10 @@ class StoredNamesTest {
     @Test
     void every_step_change_and_journal_entry_has_a_stored_name() {
         List<Class<?>> stored = new ArrayList<>();
-        for (JavaClass type : new ClassFileImporter().importPackages("io.skep")) {
+        for (JavaClass type : ProductionClasses.ALL) {
             boolean needsStoredName = Stream.of(Step.class, Effect.class, Change.class, JournalEntry.class)
                     .anyMatch(type::isAssignableTo);
-            if (needsStoredName && !type.isInterface() && isMainCode(type)) {
+            if (needsStoredName && !type.isInterface()) {
                 stored.add(type.reflect());
             }
         }
@@ -80,13 +80,6 @@ class StoredNamesTest {
         types.putAll(Effect.STORED_NAMES);
         types.putAll(Components.real().types().stepClasses());
         return types;
-    }
-
-    private static boolean isMainCode(JavaClass type) {
-        String file = type.getName().replaceFirst("[$].*", "").replace('.', '/') + ".java";
-        return Stream.of("plans", "drivers", "provision", "swarm", "cli/operations", "cli/machine", "cli/ui", "cli/app")
-                .anyMatch(module ->
-                        Files.exists(Path.of(System.getProperty("skep.home"), module, "src/main/java", file)));
     }
 
     /**

@@ -30,10 +30,12 @@ import org.eclipse.lsp4j.DidOpenTextDocumentParams;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentItem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Opening a directory runs nothing and shows no secret, and no input stops the server. */
+@Tag("tools")
 class EditorSafetyTest {
     private static final String ACTIVE_TOPOLOGY = """
             skep {

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a machine that Docker Machine created and that skep has never provisioned. The host is simulated. */
+@Tag("tools")
 class AdoptedMachineTest {
     /**
      * The config as docker-machine 0.16 writes it, with a placeholder for the store's directory and without the Swarm

@@ -6,8 +6,10 @@ import io.skep.drivers.openstack.FakeOpenStack;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("tools")
 class OpenStackMachineTest extends CloudMachineContract<FakeOpenStack> {
 
     @Override

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The hosts are simulated.
  */
 @Tag("long")
+@Tag("tools")
 class PluginTest {
     @TempDir
     private Path directory;

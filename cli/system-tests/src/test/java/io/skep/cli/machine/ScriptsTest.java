@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the command lines that other programs are known to run against docker-machine. */
 @Tag("long")
+@Tag("tools")
 class ScriptsTest {
     @TempDir
     private Path directory;

@@ -51,8 +51,9 @@ public final class SdkMocks {
     }
 
     private static ClassLoader newLoader(String driver) {
-        // Staging the installation compiles the driver's tests there.
-        Path testClasses = Path.of(System.getProperty("skep.home"), "drivers", driver, "target/quick/test-classes");
+        // The build that made the installation has compiled the driver's tests too.
+        String build = System.getProperty("skep.build", "target/quick");
+        Path testClasses = Path.of(System.getProperty("skep.home"), "drivers", driver, build, "test-classes");
         try (Stream<Path> jars = Files.list(Path.of(System.getProperty("skep.installation"), "drivers", driver))) {
             List<URL> classPath = new ArrayList<>();
             for (Path entry :

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the local path of a user's SSH key is not part of the shared state. */
+@Tag("tools")
 class HostPathsTest {
     private static final String GENERIC = """
             skep { name = "shop" }

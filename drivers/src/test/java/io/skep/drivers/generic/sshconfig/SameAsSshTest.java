@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that skep and {@code ssh -G} derive the same settings for every host from each configuration. */
 @Tag("long")
+@Tag("tools")
 class SameAsSshTest {
 
     private static final List<String> HOSTS = List.of(

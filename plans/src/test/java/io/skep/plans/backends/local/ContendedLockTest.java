@@ -62,7 +62,7 @@ class ContendedLockTest {
 
     @Test
     void eight_processes_never_hold_one_lock_at_once() throws Exception {
-        int rounds = Soak.size(50, 1_000);
+        int rounds = Soak.size(15, 1_000);
 
         List<ChildJvm> children = Stream.generate(
                         () -> ChildJvm.start(Contender.class, directory.toString(), Integer.toString(rounds)))

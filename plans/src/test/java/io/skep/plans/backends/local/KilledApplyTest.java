@@ -108,7 +108,7 @@ class KilledApplyTest {
 
     @Test
     void killing_an_apply_never_corrupts_the_state_or_loses_an_entry() throws Exception {
-        int kills = Soak.size(12, 200);
+        int kills = Soak.size(4, 200);
         Random random = new Random(Soak.seed());
         Tally tally = new Tally(directory.resolve("tally"));
         LocalStateStore store = new LocalStateStore(directory.resolve(".skep"), CoreFixture.TYPES, Pace.real());

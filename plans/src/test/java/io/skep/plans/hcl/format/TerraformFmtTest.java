@@ -4,30 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Verifies that the formatter matches {@code terraform fmt}: its recorded output and, if Terraform is installed, its
- * current output.
- */
+/** Verifies that the formatter matches {@code terraform fmt}: its recorded output, and that of the pinned Terraform. */
 class TerraformFmtTest {
-    /** Supplies the expected formatting of a case. */
-    private interface Oracle {
-        String format(Corpus.Case testCase) throws IOException;
-    }
-
-    private static final Path TERRAFORM = findOnPath("terraform").orElse(Path.of(""));
+    private static final Path TERRAFORM = Path.of(System.getProperty("skep.home"), "target/terraform/bin/terraform");
 
     @TempDir
     private Path directory;
@@ -47,12 +38,14 @@ class TerraformFmtTest {
         assertThat(format(testCase.input())).isEqualTo(testCase.formatted());
     }
 
+    @Tag("slow")
+    @Tag("providers")
     @Test
-    void matches_the_output_of_an_installed_terraform() throws IOException, InterruptedException {
-        Oracle oracle = TERRAFORM.toString().isEmpty() ? Corpus.Case::formatted : installedTerraform();
-        for (Corpus.Case testCase : recorded()) {
-            assertThat(format(testCase.input())).as(testCase.name()).isEqualTo(oracle.format(testCase));
-        }
+    void the_recorded_output_is_what_terraform_prints() throws IOException, InterruptedException {
+        List<Corpus.Case> cases = recorded();
+
+        assertThat(formatWithTerraform(cases))
+                .isEqualTo(cases.stream().map(Corpus.Case::formatted).toList());
     }
 
     @Test
@@ -73,9 +66,8 @@ class TerraformFmtTest {
         assertThat(format("  ")).isEmpty();
     }
 
-    /** Formats all cases with a single run of the installed Terraform. */
-    private Oracle installedTerraform() throws IOException, InterruptedException {
-        List<Corpus.Case> cases = recorded();
+    /** Formats all cases with a single run of Terraform. */
+    private List<String> formatWithTerraform(List<Corpus.Case> cases) throws IOException, InterruptedException {
         for (int index = 0; index < cases.size(); index++) {
             Files.writeString(directory.resolve(index + ".tf"), cases.get(index).input());
         }
@@ -89,14 +81,7 @@ class TerraformFmtTest {
         for (int index = 0; index < cases.size(); index++) {
             outputs.add(Files.readString(directory.resolve(index + ".tf")));
         }
-        return testCase -> outputs.get(cases.indexOf(testCase));
-    }
-
-    private static Optional<Path> findOnPath(String program) {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(pathEntry -> Path.of(pathEntry, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return outputs;
     }
 
     private static String format(String text) {

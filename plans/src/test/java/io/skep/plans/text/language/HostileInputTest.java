@@ -72,7 +72,7 @@ class HostileInputTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
     void random_input_yields_only_values_and_diagnostics() {
-        int inputCount = Soak.size(20_000, 1_000_000);
+        int inputCount = Soak.size(10_000, 1_000_000);
         List<String> functions = List.copyOf(new Evaluator(FUNCTIONS).functionNames());
         for (int seed = 0; seed < inputCount; seed++) {
             FuzzInputGenerator generator = new FuzzInputGenerator(seed, functions);

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests listen addresses and the detection of socket activation. The detection runs in a real shell against a stub
  * {@code systemctl}.
  */
+@Tag("tools")
 class HostNetworkTest {
     private static final String PACKAGED = "ExecStart=/usr/sbin/dockerd -H fd:// $DOCKER_OPTS\n";
     private static final String DOCKER_MACHINE = "ExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n";

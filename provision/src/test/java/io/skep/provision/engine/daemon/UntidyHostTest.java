@@ -19,6 +19,7 @@ import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the engine's steps on a host whose owner has added dockerd flags, masked units, symbolic links or restricted
  * file modes.
  */
+@Tag("tools")
 class UntidyHostTest {
     private static final Address ENGINE = Address.of("engine", "alpha");
     private static final Entries LABELS = Entries.of(Map.of("labels", Values.textEntries(Map.of("size", "small"))));

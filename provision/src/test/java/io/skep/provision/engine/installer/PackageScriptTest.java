@@ -6,10 +6,12 @@ import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.LocalShell.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the wait for cloud-init in a real shell, whose working directory stands for {@code /run/cloud-init}. */
+@Tag("tools")
 class PackageScriptTest {
 
     private static final String WAITED = "waiting for cloud-init\nlimit 1200\n";

@@ -17,11 +17,13 @@ import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("tools")
 class EngineSourceTest {
 
     private static final Entries DOCKER_SOURCE = Entries.of(Map.of("source", Values.text("docker")));

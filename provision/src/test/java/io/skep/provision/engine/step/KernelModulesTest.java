@@ -14,9 +14,11 @@ import io.skep.provision.fake.FakeHostContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("tools")
 class KernelModulesTest {
     @TempDir
     private Path root;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests OpenSSH user and host certificates from ssh-keygen against an in-process server. */
 @Timeout(60)
+@Tag("tools")
 class CertificatesTest extends SshServerFixture {
 
     private Path authority;

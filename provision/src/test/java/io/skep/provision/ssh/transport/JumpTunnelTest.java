@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests connections through jump hosts against in-process servers. */
 @Timeout(60)
+@Tag("tools")
 class JumpTunnelTest {
 
     private static final HostTrust WRONG_FINGERPRINT = new HostTrust.Fingerprint("SHA256:" + "a".repeat(43));

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the effect of Ctrl-C and SIGTERM on an apply that runs in a separate process. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Tag("tools")
 public class SignalsTest {
     @TempDir
     private Path directory;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and appears in no output, page or stored file. Only the fields listed here may be stored, with a warning. The fields come from the schemas.
  */
 @Tag("long")
+@Tag("tools")
 class CanaryTest {
     private static final List<String> QUERIES = List.of(
             "status",

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the field scenarios on the simulated fleet, including those that need a plugin or an image that no lab provides.
  */
 @Tag("long")
+@Tag("tools")
 class FieldScenariosTest extends FieldScenarios {
     /** Fields that have only one valid value, or that keep the value with which their resource was created. */
     private static final Set<String> SINGLE_VALUE_FIELDS = Set.of("swarm.external_ca.protocol", "volume.name");

@@ -10,6 +10,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.soak.Soak;
 import io.skep.provision.archive.ImageArchive;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,8 +36,9 @@ import org.junit.jupiter.api.Test;
  * unknown value, or do and say no more than it does for the known one. It tries a seeded sample of the
  * fields, or with {@code -Dskep.fields=PATTERN} all whose names match.
  */
+@Tag("soak")
 class UnknownFieldsTest extends CommandFixture {
-    private static final int SAMPLE = 15;
+    private static final int SAMPLE = Soak.size(5, 15);
     private static final String TARGET = "-target=terraform_data.site";
     private static final Pattern ATTRIBUTE = Pattern.compile(" +(?!depends_on)(\\w+) = (.*)");
 

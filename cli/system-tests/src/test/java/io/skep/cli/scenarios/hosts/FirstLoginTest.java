@@ -18,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies what a plan says of existing servers that it cannot log in to. No connection is opened. */
+@Tag("tools")
 class FirstLoginTest {
     private static final String TOPOLOGY = """
             host "all" {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests jump hosts, from the topology to the generated ssh configuration. No connection is opened, because skep adopts
  * a {@code generic} host without contacting it.
  */
+@Tag("tools")
 class JumpHostsTest {
 
     private static final String HOST_KEY =

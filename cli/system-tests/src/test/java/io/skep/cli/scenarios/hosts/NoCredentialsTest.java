@@ -79,7 +79,7 @@ class NoCredentialsTest {
         return Map.of(
                 // Cloud CLIs store credentials under the home directory.
                 "SKEP_JAVA_OPTS",
-                "-Duser.home=" + directory,
+                "-Djdk.net.hosts.file=/etc/hosts -Duser.home=" + directory,
                 "AWS_CONFIG_FILE",
                 missingFile,
                 "AWS_SHARED_CREDENTIALS_FILE",

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fetches modules from real repositories with the real git program. */
 @Tag("long")
+@Tag("tools")
 class GitModulesTest {
 
     private static final String PAINT = """

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fetches modules from a registry on loopback, which is also the mirror, so that no test reaches the public registry. */
+@Tag("tools")
 class RegistryModulesTest {
 
     private static final String PAINT = "team/paint/any";

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What providers and hosts compute reaches stacks, tests and the output, and only secrets are hidden. */
+@Tag("tools")
 class ComputedValuesTest {
     @TempDir
     private Path directory;

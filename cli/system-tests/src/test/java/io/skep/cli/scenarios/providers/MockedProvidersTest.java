@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Neither {@code skep test} nor a rehearsal changes anything through a provider. */
+@Tag("tools")
 class MockedProvidersTest {
     @TempDir
     private Path directory;

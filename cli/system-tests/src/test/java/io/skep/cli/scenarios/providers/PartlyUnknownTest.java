@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is not known yet, a value or a whole block, costs nothing that exists and reveals no secret. */
+@Tag("tools")
 class PartlyUnknownTest {
     private static final String HOSTS = """
             host "m" {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the README of the example {@code local-providers}, with the real providers. */
+@Tag("tools")
 class ProviderExampleTest {
     @Test
     void the_example_needs_no_cloud(@TempDir Path directory) {

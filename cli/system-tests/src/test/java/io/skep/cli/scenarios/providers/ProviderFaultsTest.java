@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real providers that are missing, crash, hang or lose their skep. The REST provider calls a server in this process. */
 @Tag("long")
+@Tag("tools")
 class ProviderFaultsTest {
     private static final String PASSWORD = "resource \"random_password\" \"db\" { length = 30 }\n";
 

@@ -6,12 +6,14 @@ import io.skep.cli.components.Components;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls {@code direxists} of the real provider hashicorp/local, which only a module knows, and under another name. */
+@Tag("tools")
 class ProviderFunctionsTest {
     private static final String MODULE = """
             terraform {

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands print about the real providers {@code local} and {@code random}. */
+@Tag("tools")
 class RealProviderViewsTest {
     private static final String TOKEN = "canary-token";
 

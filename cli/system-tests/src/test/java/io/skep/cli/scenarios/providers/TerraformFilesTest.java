@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Terraform root module under {@code terraform_files}. */
+@Tag("tools")
 class TerraformFilesTest {
     private final FakeCloudProvider provider = new FakeCloudProvider(Fate.NONE);
     private ProviderProject project;

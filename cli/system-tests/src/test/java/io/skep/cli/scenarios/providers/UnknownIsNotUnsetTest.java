@@ -10,10 +10,12 @@ import io.skep.provision.warning.SettingWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What skep's own blocks do with a value that the plan does not know. {@code UnknownFieldsTest} tries every field. */
+@Tag("tools")
 class UnknownIsNotUnsetTest {
     private static final String TARGET = "-target=terraform_data.site";
     private static final String SITE = """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.ConcurrentTasks;
 import io.skep.cli.scenarios.harness.Operation;
 import io.skep.cli.scenarios.harness.Scenario;
+import io.skep.plans.soak.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +20,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Kills a process before and after every write of the state and the journal, and verifies that the next process resumes
- * from there.
+ * from there. Outside {@code ./dev soak}, it tries every third of these points.
  */
-@Tag("long")
+@Tag("soak")
 class KillAtEveryWriteTest {
+
+    /** Odd, so that kills land both before and after writes. */
+    private static final int STRIDE = Soak.size(3, 1);
 
     private static final String SMALL = "alpha=manager bravo=manager charlie=manager delta=worker +web=1 :version=28.5";
     private static final String LARGE =
@@ -64,9 +68,9 @@ class KillAtEveryWriteTest {
         for (int worker = 0; worker < Runtime.getRuntime().availableProcessors(); worker++) {
             String name = variant + worker;
             workers.add(() -> {
-                for (int killPoint = nextKillPoint.getAndIncrement();
+                for (int killPoint = nextKillPoint.getAndAdd(STRIDE);
                         killPoint <= lastKillPoint.get();
-                        killPoint = nextKillPoint.getAndIncrement()) {
+                        killPoint = nextKillPoint.getAndAdd(STRIDE)) {
                     if (!runAndKill(variant, killPoint, name, violations)) {
                         lastKillPoint.accumulateAndGet(killPoint, Math::min);
                     }

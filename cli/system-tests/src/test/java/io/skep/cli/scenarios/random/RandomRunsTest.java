@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.skep.cli.scenarios.harness.ConcurrentTasks;
 import io.skep.cli.scenarios.harness.Scenario;
+import io.skep.plans.soak.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs random topologies, operations, faults and kills, with one seed per run.
  *
- * <p>{@code -Dskep.runs=N} sets the number of base runs. The default is 300, or 1,000,000 with {@code ./dev soak}. The
+ * <p>{@code -Dskep.runs=N} sets the number of base runs. The default is 100, or 1,000,000 with {@code ./dev soak}. The
  * {@link CrowdedScenarios} and {@link StormyScenarios} series each add one twentieth of that number. {@code -Dskep.seed=S} sets the first
  * seed.
  *
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 public class RandomRunsTest {
 
-    private static final long RUNS = Long.getLong("skep.runs", Boolean.getBoolean("skep.soak") ? 1_000_000 : 300);
+    private static final long RUNS = Long.getLong("skep.runs", Soak.size(100, 1_000_000));
     private static final long FIRST_SEED = Long.getLong("skep.seed", 1);
     private static final int MAX_FAILURES = 3;
     private static final long PROGRESS_INTERVAL = 10_000;

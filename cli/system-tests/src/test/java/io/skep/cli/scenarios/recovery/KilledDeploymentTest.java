@@ -8,6 +8,7 @@ import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.soak.Soak;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class KilledDeploymentTest {
     /** Odd, so that kills land both before and after operations. */
-    private static final int STRIDE = Boolean.getBoolean("skep.soak") ? 1 : 23;
+    private static final int STRIDE = Soak.size(23, 1);
 
     @Test
     void the_next_run_completes_the_work(@TempDir Path root) throws IOException {

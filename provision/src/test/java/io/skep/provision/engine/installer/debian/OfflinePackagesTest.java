@@ -11,9 +11,11 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("tools")
 class OfflinePackagesTest {
 
     private static final String SHA256 = "0123456789abcdef".repeat(4);

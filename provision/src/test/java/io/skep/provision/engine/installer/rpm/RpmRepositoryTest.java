@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script in a real shell with real gpg and test keys. A temporary directory stands in for the host's root. */
+@Tag("tools")
 class RpmRepositoryTest {
 
     private static final String TRUSTED_FINGERPRINT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";

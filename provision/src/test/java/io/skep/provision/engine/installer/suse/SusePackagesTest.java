@@ -7,10 +7,12 @@ import io.skep.provision.engine.LocalShell;
 import io.skep.provision.facts.HostFacts;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the installer against output from zypper 1.14. */
+@Tag("tools")
 class SusePackagesTest {
 
     private static final String SEARCH_OUTPUT = """
