@@ -2,20 +2,16 @@ package io.skep.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
+import io.skep.cli.scenarios.harness.CommandFixture;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits a Compose file after {@code skep init -compose} has written its topology, on the simulated fleet. */
-class AdaptedStackEditsTest {
+class AdaptedStackEditsTest extends CommandFixture {
     private static final String SHOP = """
             name: shop
             services:
@@ -29,24 +25,12 @@ class AdaptedStackEditsTest {
                   - ./shop.conf:/etc/shop.conf
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of("."), new FakePace());
-
     @BeforeEach
     void initShop() throws IOException {
-        skep = new SimulatedSkep(directory, new FakePace());
         write("compose.yaml", SHOP);
         write(".env", "DB_PASSWORD=tiger-lily\n");
         write("shop.conf", "title = first\n");
         run(0, "init", "-compose=compose.yaml", "-site=shop.example.org=web", "-driver=simulated", "-count=2");
-    }
-
-    private void write(String name, String text) throws IOException {
-        Path file = directory.resolve(name);
-        Files.createDirectories(file.resolve("..").normalize());
-        Files.writeString(file, text);
     }
 
     private void edit(String name, String before, String after) throws IOException {
@@ -57,9 +41,7 @@ class AdaptedStackEditsTest {
 
     /** Returns the output on one line. */
     private String run(int exit, String... arguments) {
-        RunResult result = skep.run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
-        return (result.out() + result.err()).replaceAll("[\\s│]+", " ");
+        return output(exit, arguments).replaceAll("[\\s│]+", " ");
     }
 
     @Test

@@ -2,26 +2,22 @@ package io.skep.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep init -compose}, and what it writes on the simulated fleet. */
-class InitComposeTest {
+class InitComposeTest extends CommandFixture {
     private static final String SHOP = """
             name: shop
             services:
@@ -41,22 +37,6 @@ class InitComposeTest {
             volumes: { db: {}, cache: {} }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of("."), new FakePace());
-
-    @BeforeEach
-    void setUp() {
-        skep = new SimulatedSkep(directory, new FakePace());
-    }
-
-    private void write(String name, String text) throws IOException {
-        Path file = directory.resolve(name);
-        Files.createDirectories(file.resolve("..").normalize());
-        Files.writeString(file, text);
-    }
-
     private String read(String name) throws IOException {
         return Files.readString(directory.resolve(name));
     }
@@ -72,15 +52,11 @@ class InitComposeTest {
         write("compose.yaml", "name: shop\nservices:\n  web: { image: \"shop/web:1\", " + keys + " }\n");
     }
 
-    private String succeed(String... arguments) {
-        RunResult result = skep.run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
-    }
-
     private String init(String... more) {
-        return succeed(Stream.concat(Stream.of("init", "-compose=compose.yaml", "-driver=simulated"), Stream.of(more))
-                .toArray(String[]::new));
+        return output(
+                0,
+                Stream.concat(Stream.of("init", "-compose=compose.yaml", "-driver=simulated"), Stream.of(more))
+                        .toArray(String[]::new));
     }
 
     @Test
@@ -103,12 +79,12 @@ class InitComposeTest {
                 .contains("ports = [\"80\", \"443\", \"2222\"]", "# backup {")
                 .doesNotContain("5432");
         succeed("fmt", "-check");
-        assertThat(succeed("plan", "-full", "-out=first.plan"))
+        assertThat(output(0, "plan", "-full", "-out=first.plan"))
                 .contains("create table orders", "shop-postgres", "on-failure")
                 .doesNotContain("Warning", "5432", "8080");
         succeed("apply", "first.plan");
-        assertThat(succeed("plan")).contains("No changes").doesNotContain("Warning");
-        assertThat(read("topology.hcl") + succeed("show", "-json", "first.plan") + succeed("state", "pull"))
+        assertThat(output(0, "plan")).contains("No changes").doesNotContain("Warning");
+        assertThat(read("topology.hcl") + output(0, "show", "-json", "first.plan") + output(0, "state", "pull"))
                 .contains("POSTGRES_PASSWORD")
                 .doesNotContain("tiger-lily", "snow-drop");
     }
@@ -124,7 +100,7 @@ class InitComposeTest {
                 Map.of("BACKUP_PASSWORD", "tiger-lily", "BACKUP_KEY_ID", "primrose", "BACKUP_SECRET_KEY", "snow-drop"));
 
         succeed("fmt", "-check");
-        assertThat(succeed("plan", "-full"))
+        assertThat(output(0, "plan", "-full"))
                 .contains("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
                 .doesNotContain("Warning", "tiger-lily", "snow-drop");
     }
@@ -139,7 +115,7 @@ class InitComposeTest {
                 .contains("only a digest of API_TOKEN, DB_PASSWORD.")
                 .doesNotContain("in clear");
 
-        assertThat(succeed("apply", "-auto-approve") + succeed("state", "pull"))
+        assertThat(output(0, "apply", "-auto-approve") + output(0, "state", "pull"))
                 .doesNotContain("tiger-lily", "snow-drop");
     }
 
@@ -151,7 +127,7 @@ class InitComposeTest {
 
         assertThat(init()).contains("API_TOKEN seems to be a password", "only a digest of DB_PASSWORD.");
 
-        String plan = succeed("plan", "-full");
+        String plan = output(0, "plan", "-full");
         ExpectedWarnings.assertRaised(StackWarnings.PASSWORD_IN_CLEAR, plan);
         assertThat(plan).contains("KNOCK_SECRET seems to be a password").doesNotContain("tiger-lily");
     }
@@ -168,7 +144,7 @@ class InitComposeTest {
                 .contains("shop-files = \"true\"", "\"/srv/media\"", "\"./data\" = \"/srv/shop/data\"")
                 .containsOnlyOnce("/srv/shop/data")
                 .doesNotContain("volume \"");
-        assertThat(succeed("plan"))
+        assertThat(output(0, "plan"))
                 .contains("bind-source-missing", "/srv/shop/data:/data", "node.labels.shop-files==true");
     }
 
@@ -181,7 +157,7 @@ class InitComposeTest {
 
         init();
 
-        assertThat(succeed("plan", "-full"))
+        assertThat(output(0, "plan", "-full"))
                 .contains("/conf/site/a.conf", "/conf/tls.key", "node.role==manager")
                 .doesNotContain("tiger-lily", "Warning");
     }
@@ -200,7 +176,7 @@ class InitComposeTest {
         assertThat(init())
                 .contains("web: skep builds its image", "migrate: Its image is pulled", "migrate: It runs as a job");
 
-        assertThat(succeed("validate")).doesNotContain("Warning");
+        assertThat(output(0, "validate")).doesNotContain("Warning");
     }
 
     @Test
@@ -210,14 +186,15 @@ class InitComposeTest {
         init();
 
         assertThat(read("topology.hcl")).contains("[\"80\", \"443/udp\"]").doesNotContain("caddy");
-        assertThat(succeed("plan")).doesNotContain("Warning");
+        assertThat(output(0, "plan")).doesNotContain("Warning");
     }
 
     @Test
     void existing_servers_get_short_labels_and_a_site_takes_its_port_from_the_file() throws IOException {
         writeService("ports: [\"8080:3000\"]");
 
-        assertThat(succeed(
+        assertThat(output(
+                        0,
                         "init",
                         "-compose=compose.yaml",
                         "-site=shop.example.org=web",
@@ -227,7 +204,7 @@ class InitComposeTest {
 
         assertThat(read("topology.hcl"))
                 .contains("host \"node-1\"", "host \"localhost\"", "stack.shop.services.web, port = 3000");
-        assertThat(succeed("validate")).doesNotContain("Warning");
+        assertThat(output(0, "validate")).doesNotContain("Warning");
     }
 
     @ParameterizedTest
@@ -238,7 +215,7 @@ class InitComposeTest {
 
         succeed("init", "-compose=compose.yaml", "-site=shop.example.org=web:3000", "-driver=" + driver, "-count=2");
 
-        assertThat(succeed("validate")).doesNotContain("Warning");
+        assertThat(output(0, "validate")).doesNotContain("Warning");
     }
 
     @ParameterizedTest
@@ -271,7 +248,7 @@ class InitComposeTest {
         write("home/.ssh/known_hosts", "127.0.0.1 ssh-ed25519 AAAA\n");
         skep = skep.with(Map.of("HOME", directory.resolve("home").toString()));
 
-        assertThat(succeed("init", "-compose=compose.yaml", "root@127.0.0.1", "root@127.0.0.2"))
+        assertThat(output(0, "init", "-compose=compose.yaml", "root@127.0.0.1", "root@127.0.0.2"))
                 .contains("ssh-keyscan 127.0.0.2")
                 .doesNotContain("ssh-keyscan 127.0.0.1");
     }

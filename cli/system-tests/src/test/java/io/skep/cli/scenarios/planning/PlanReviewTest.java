@@ -2,30 +2,29 @@ package io.skep.cli.scenarios.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.view.plan.ChangeBlock;
 import io.skep.cli.view.plan.PlanSection;
 import io.skep.cli.view.review.PlanMarkdown;
 import io.skep.cli.view.review.PlanReview;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep show -html} and {@code -markdown}, and the example pipelines that use them. */
-class PlanReviewTest {
+class PlanReviewTest extends CommandFixture {
 
     private static final String CANARY = "canary-5f1c9e";
     private static final String TOPOLOGY = """
@@ -56,16 +55,16 @@ class PlanReviewTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final Map<String, String> environment = new HashMap<>(Map.of("SKEP_VAR_password", CANARY));
+    @BeforeEach
+    void setPassword() {
+        skep = skep.with(Map.of("SKEP_VAR_password", CANARY));
+    }
 
     @Test
     void the_users_text_stays_text_and_secrets_stay_out() throws IOException {
         save(TOPOLOGY);
-        String page = run("show", "-html", "next.plan");
-        String comment = run("show", "-markdown", "next.plan");
+        String page = succeed("show", "-html", "next.plan");
+        String comment = succeed("show", "-markdown", "next.plan");
 
         assertThat(page)
                 .startsWith("<!DOCTYPE html>")
@@ -82,10 +81,10 @@ class PlanReviewTest {
                 .startsWith(" ");
         assertThat(outsideCode(comment)).contains("Services (1)").doesNotContain("script", "@everyone");
 
-        run("apply", "next.plan");
-        environment.put("SKEP_VAR_password", CANARY + "-new");
+        succeed("apply", "next.plan");
+        skep = skep.with(Map.of("SKEP_VAR_password", CANARY + "-new"));
         save(TOPOLOGY);
-        assertThat(List.of(run("show", "-html", "next.plan"), run("show", "-markdown", "next.plan")))
+        assertThat(List.of(succeed("show", "-html", "next.plan"), succeed("show", "-markdown", "next.plan")))
                 .allSatisfy(
                         text -> assertThat(text).contains("rolling update: env").doesNotContain(CANARY));
     }
@@ -104,9 +103,9 @@ class PlanReviewTest {
                 """);
 
         for (String format : List.of("-html", "-markdown", "-no-color")) {
-            assertThat(run("show", format, "next.plan"))
+            assertThat(succeed("show", format, "next.plan"))
                     .contains("Hooks that will run", "hook.notify runs on after_create for web-0, ", " and 2 more");
-            assertThat(run("show", format, "-full", "next.plan"))
+            assertThat(succeed("show", format, "-full", "next.plan"))
                     .containsPattern("runs on after_create for (web-\\d+, ){11}web-\\d+");
         }
     }
@@ -114,8 +113,8 @@ class PlanReviewTest {
     @Test
     void no_view_and_no_schema_has_the_secret() throws IOException {
         save(TOPOLOGY);
-        run("apply", "next.plan");
-        environment.put("SKEP_VAR_password", CANARY + "-new");
+        succeed("apply", "next.plan");
+        skep = skep.with(Map.of("SKEP_VAR_password", CANARY + "-new"));
         save(TOPOLOGY);
 
         for (String command : List.of(
@@ -126,12 +125,12 @@ class PlanReviewTest {
                 "show -markdown -full next.plan",
                 "plan -json",
                 "plan -destroy")) {
-            assertThat(run(command.split(" ", -1)))
+            assertThat(succeed(command.split(" ", -1)))
                     .as(command)
                     .contains("secret.db")
                     .doesNotContain(CANARY);
         }
-        assertThat(run("schema")).contains("definitions").doesNotContain(CANARY);
+        assertThat(succeed("schema")).contains("definitions").doesNotContain(CANARY);
     }
 
     @Test
@@ -139,11 +138,13 @@ class PlanReviewTest {
         String host =
                 "host \"odd\" {\n for_each = toset([\"`<b>@team`\"])\n name = \"odd\"\n driver \"simulated\" {}\n}\n";
         save(host);
-        run("apply", "next.plan");
+        succeed("apply", "next.plan");
         save("");
 
-        assertThat(run("show", "-html", "next.plan")).contains("&lt;b&gt;@team").doesNotContain("<b>");
-        assertThat(run("show", "-markdown", "next.plan")).contains("- `` host.odd[\"`<b>@team`\"] `` (the machine");
+        assertThat(succeed("show", "-html", "next.plan"))
+                .contains("&lt;b&gt;@team")
+                .doesNotContain("<b>");
+        assertThat(succeed("show", "-markdown", "next.plan")).contains("- `` host.odd[\"`<b>@team`\"] `` (the machine");
     }
 
     @Test
@@ -158,8 +159,8 @@ class PlanReviewTest {
                 """;
         save(hosts);
 
-        String comment = run("show", "-markdown", "next.plan");
-        String full = run("show", "-markdown", "-full", "next.plan");
+        String comment = succeed("show", "-markdown", "next.plan");
+        String full = succeed("show", "-markdown", "-full", "next.plan");
 
         assertThat(comment).contains("# 500 hosts will be created", "# 497 nodes will be created", "Engines (500)");
         assertThat(full).contains("+ engine.node[499]\n", "This comment is shortened");
@@ -190,7 +191,7 @@ class PlanReviewTest {
         "-html -tree next.plan, Remove that flag"
     })
     void refuses_flags_that_make_no_sense_together(String flags, String message) {
-        SimulatedSkep.RunResult result = skep().run(("show " + flags).split(" ", -1));
+        SimulatedSkep.RunResult result = skep.run(("show " + flags).split(" ", -1));
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains(message);
@@ -199,7 +200,7 @@ class PlanReviewTest {
     @ParameterizedTest
     @ValueSource(strings = {"github-actions.yml", "gitlab-ci.yml"})
     void the_commands_of_a_pipeline_work_and_publish_no_secret(String name) throws IOException {
-        environment.put("SKEP_STATE_PASSPHRASE", "not-a-secret-fixture");
+        skep = skep.with(Map.of("SKEP_VAR_password", CANARY, "SKEP_STATE_PASSPHRASE", "not-a-secret-fixture"));
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         String pipeline = Files.readString(Path.of(System.getProperty("skep.home"), "docs/guides/ci", name));
         List<String> commands = Pattern.compile("(?m)^ +skep ([^|>\\n]+)")
@@ -213,12 +214,12 @@ class PlanReviewTest {
                 .as("the job that applies starts without providers")
                 .startsWith("init ");
         for (String command : commands) {
-            SimulatedSkep.RunResult result = skep().run(command.split(" ", -1));
+            SimulatedSkep.RunResult result = skep.run(command.split(" ", -1));
             assertThat(result.exit()).as(result.err()).isEqualTo(command.contains("-detailed-exitcode") ? 2 : 0);
             assertThat(result.out()).doesNotContain(CANARY);
         }
         assertThat(directory.resolve("next.plan")).content().doesNotContain(CANARY, "nginx");
-        assertThat(run("plan")).contains("No changes.");
+        assertThat(succeed("plan")).contains("No changes.");
     }
 
     @Test
@@ -243,16 +244,6 @@ class PlanReviewTest {
 
     private void save(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
-        run("plan", "-summary", "-out=next.plan");
-    }
-
-    private SimulatedSkep skep() {
-        return new SimulatedSkep(directory, new FakePace()).with(environment);
-    }
-
-    private String run(String... arguments) {
-        SimulatedSkep.RunResult result = skep().run(arguments);
-        assertThat(result.exit()).as(result.err()).isZero();
-        return result.out();
+        succeed("plan", "-summary", "-out=next.plan");
     }
 }
