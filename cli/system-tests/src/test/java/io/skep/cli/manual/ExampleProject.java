@@ -89,6 +89,7 @@ final class ExampleProject implements AutoCloseable {
             case "stop-engine" -> fleet.stopEngine(words.get(1));
             case "disconnect" -> fleet.cut(words.get(1), Duration.ofDays(365));
             case "lose" -> fleet.vanish(words.get(1));
+            case "crash" -> fleet.swarms().forEach(swarm -> swarm.crashes(words.get(1), words.get(2)));
             default -> throw new AssertionError("There is no such step: " + step);
         }
     }
