@@ -2,6 +2,7 @@ package io.skep.drivers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.Sites;
@@ -159,6 +160,7 @@ class LabPartsTest {
                         "publish_ports: \"web\" is not a valid port mapping. Use a value such as \"8080:80\".");
     }
 
+    @Tag("tools")
     @ParameterizedTest
     @EnumSource
     void the_manual_build_script_uses_the_same_image_name(LabKernel kernel) throws Exception {
