@@ -245,6 +245,33 @@ class SettingsWithAPastTest {
     }
 
     @Test
+    void a_virtual_package_is_refused_and_a_real_one_needs_no_simulated_installation() throws Exception {
+        host.exec("""
+                mkdir -p /srv/virtual/greeter/DEBIAN && cd /srv/virtual
+                printf 'Package: greeter\\nVersion: 1\\nArchitecture: all\\nMaintainer: -\\nDescription: -\\nProvides: greeting\\n' > greeter/DEBIAN/control
+                dpkg-deb --build greeter greeter.deb
+                { cat greeter/DEBIAN/control; echo Filename: ./greeter.deb; echo Size: $(wc -c < greeter.deb); echo SHA256: $(sha256sum greeter.deb | cut -c -64); } > Packages
+                echo 'deb [trusted=yes] file:/srv/virtual ./' > /etc/apt/sources.list; rm -f /etc/apt/sources.list.d/*
+                apt-get -qq update
+                printf '#!/bin/sh\\necho "$1" >> /srv/virtual/calls; exec /usr/bin/apt-get "$@"\\n' > /usr/local/bin/apt-get
+                chmod 755 /usr/local/bin/apt-get
+                """);
+        Resource virtual = setting("package", "v", "names", List.of("greeter", "greeting"));
+        assertThat(host.reported(virtual, "virtual")).containsExactly("greeting\tgreeter");
+        host.expectRefusal(virtual, "greeting is a virtual package, so name the package that provides it: greeter");
+        assertThat(host.exec("dpkg-query -W")).doesNotContain("greeter");
+
+        host.exec("rm /srv/virtual/calls");
+        Resource real = setting("package", "r", "names", List.of("greeter"));
+        host.apply(real);
+        assertThat(host.exec("cat /srv/virtual/calls; rm /usr/local/bin/apt-get")
+                        .lines())
+                .hasSize(1)
+                .doesNotContain("-s");
+        host.remove(real);
+    }
+
+    @Test
     void units_can_be_masked_templates_or_missing() throws Exception {
         String text = "[Service]\nExecStart=/bin/sleep 555\n[Install]\nWantedBy=multi-user.target\n";
         host.exec("printf '" + text + "' > /etc/systemd/system/theirs.service; systemctl enable -q --now theirs");

@@ -1,9 +1,10 @@
 # shellcheck shell=sh disable=SC2034
 # How a host reports what SettingFacts reads. skep sends this text, the text of each kind, and then calls of their functions.
 # These functions decide nothing and change nothing. A list has one item per line, so words split only there.
+# Starting processes is most of what a setting costs, so the functions that every setting runs prefer the shell's builtins.
 nl='
 '
-tab=$(printf '\t')
+tab='	'
 IFS=$nl
 set -f
 store=/var/lib/skep/settings run=/run/skep-settings
@@ -12,9 +13,12 @@ if [ -d /run/systemd/system ]; then init=systemd; elif [ -d /run/openrc ]; then 
 
 has() { command -v "$1" > /dev/null 2>&1; }
 exists() { [ -e "$1" ] || [ -L "$1" ]; }
+# listed ITEM LIST
 listed() { case $nl$2$nl in *"$nl$1$nl"*) ;; *) return 1 ;; esac; }
 
+# say NAME [VALUE] prints one fact.
 say() { printf '=%s %s\n' "$1" "${2-}"; }
+# say_each NAME LIST
 say_each() { for each in $2; do say "$1" "$each"; done; }
 # say_of NAME KEY VALUE
 say_of() { say "$1" "$2$tab${3-}"; }
@@ -31,7 +35,8 @@ say_host() {
     for each; do [ ! -d "$each" ] || say undo_failed "$each"; done
 }
 
-# A package's record is a file, which is empty in format 1. A saved file and a private note stay on the host.
+# say_record NAME: reports a record's notes with their lines. The saved file and the private notes stay on the host.
+# A package's record is a file instead of a directory, and is empty in format 1.
 say_record() {
     record=$1
     [ ! -e "$store/$1" ] || say_of record "$1"
@@ -66,7 +71,7 @@ say_fingerprint() {
     say_of fingerprint "$1" "$found"
 }
 
-# say_content PATH [FINGERPRINT]: skep needs no copy of what it has.
+# say_content PATH [FINGERPRINT]: leaves out content with that fingerprint, which skep has already, and content above 4 MiB.
 say_content() {
     say_fingerprint "$1"
     if [ "$found" != "${2-}" ] && [ -f "$1" ] && [ ! -L "$1" ] && [ "$(wc -c < "$1")" -le 4194304 ]; then
@@ -74,7 +79,7 @@ say_content() {
     fi
 }
 
-# For a file whose lines are edited, which happens at the end of a link. The file is missing if nothing is there.
+# say_text PATH: reports a file whose lines skep edits. If the path is a link, that is the file at its end.
 say_text() {
     real=$1
     if exists "$1"; then real=$(readlink -f "$1" || readlink -m "$1" 2> /dev/null || echo "$1"); fi
@@ -90,7 +95,8 @@ say_place() {
 # say_former RECORD FUNCTION: reports the file that a record's path led to.
 say_former() { [ ! -s "$store/$1/place" ] || "$2" "$(cat "$store/$1/place")"; }
 
-# say_packaged PATH RECORD: reports a package's path where skep found no file, with the version that the package has put beside it.
+# say_packaged PATH RECORD: for a path where skep found no file, reports whether a package owns it.
+# A package that finds skep's file there puts its own version beside it, which is reported too.
 say_packaged() {
     if exists "$store/$2/earlier" || { exists "$1" && [ ! -e "$store/$2/claimed" ]; }; then return; fi
     for each in dpkg-dist ucf-dist rpmnew apk-new pacnew; do [ ! -f "$1.$each" ] || say_of packaged "$1" "$1.$each"; done
@@ -110,7 +116,9 @@ say_created() { if grep -qsxF -- "$1" "$store/directories"; then say_of created 
 
 # Reports the files that sshd reads for a login, as its configuration names them.
 say_login_files() {
-    say_each login_file "$(readlink -f "$(getent passwd "$1" | cut -d : -f 6)/.ssh/authorized_keys")"
+    entry=$(getent passwd "$1") || :
+    home=${entry%:*}
+    say_each login_file "$(readlink -f "${home##*:}/.ssh/authorized_keys")"
     has sshd || return 0
     sshd -T 2> /dev/null | awk '$1 ~ /^(authorized(keys|principals)(file|command)|trustedusercakeys|revokedkeys|host(key|certificate)|forcecommand)$/ {
         for (i = 2; i <= NF; i++) if ($i ~ /^\//) print "=login_file " $i }'
@@ -183,6 +191,7 @@ followers() {
     done
 }
 
+# unit_command VERB UNIT: prints the words of the command that does this with the host's init system.
 unit_command() {
     case $init:$1 in
     systemd:reload) set -- systemctl reload-or-restart -- "$2" ;;

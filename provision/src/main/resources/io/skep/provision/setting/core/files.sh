@@ -35,6 +35,7 @@ restore() {
 }
 is_same() { [ "$(stat -c %f:%u:%g "$1")$(fingerprint "$1")" = "$(stat -c %f:%u:%g "$2")$(fingerprint "$2")" ]; }
 
+# stage PATH: creates the temporary file $staged beside the path, so that a rename can put it in place.
 stage() {
     staged=$(mktemp "${1%/*}/.skep.XXXXXX")
     tidy rm -f "$staged"
@@ -42,12 +43,14 @@ stage() {
     if [ -f "$1" ] && has install; then install -m 600 /dev/null "$staged"; fi
 }
 
+# replace PATH: puts $staged there, and notes how to undo that.
 replace() {
     preserve "$1"
     put "$1"
     if has restorecon; then restorecon "$1"; fi
     touched "$1"
 }
+# touched PATH: notes the change, and tells systemd of a file that it reads.
 touched() {
     changed=yes
     case $init:$1 in
@@ -120,8 +123,9 @@ keep_fields() {
 
 # set_owner PATH OWNER GROUP MODE. A mode has five digits, because chmod otherwise keeps a directory's setgid bit.
 set_owner() {
-    undo chmod "$(stat -c 0%04a "$1")" "$1"
-    undo chown "$(stat -c %u:%g "$1")" "$1"
+    owner_and_mode=$(stat -c '%u:%g 0%04a' "$1")
+    undo chmod "${owner_and_mode#* }" "$1"
+    undo chown "${owner_and_mode% *}" "$1"
     [ -z "$2$3" ] || chown "$2${3:+:$3}" "$1"
     [ -z "$4" ] || chmod "$4" "$1"
     changed=yes
@@ -159,7 +163,7 @@ created_directories() { [ ! -e "$store/directories" ] || cat "$store/directories
 make_directory() {
     [ ! -d "${1:-/}" ] || return 0
     make_directory "${1%/*}" "${2-}"
-    set_directories "$(created_directories | grep -vxF -- "$1" || :; printf '%s\n' "$1")"
+    set_directories "$(grep -svxF -- "$1" "$store/directories" || :; printf '%s\n' "$1")"
     undo attempt rmdir "$1"
     mkdir "$1"
     [ -z "${2-}" ] || chown "$2" "$1"
@@ -189,7 +193,7 @@ remove_directories() {
     [ "$created" = "$before" ] || set_directories "$created"
 }
 
-# require_mount UNIT ID PATH
+# require_mount UNIT ID PATH: writes the drop-in that makes the unit wait for the mount.
 require_mount() {
     set -- "/etc/systemd/system/$1.service.d/skep-mount-$2.conf" "[Unit]${nl}RequiresMountsFor=\"$(printf %s "$3" | sed 's/%/%%/g')\""
     [ "$(cat "$1" 2> /dev/null)" != "$2" ] || return 0

@@ -8,8 +8,9 @@ boot_hooks="$boot_unit
 /etc/rc2.d/S99skep-setting-undo"
 
 die() { printf '%s\n' "$1"; exit 1; }
+ensure_directory() { [ -d "$1" ] || mkdir -p "$1"; }
 
-# The closing mark tells a whole line from one that a full disk cut short.
+# Prints its arguments as one quoted command line. The closing " #" tells a whole line from one that a full disk cut short.
 quoted() {
     line=
     for word; do
@@ -42,11 +43,11 @@ quietly() {
     changed=$changed_before
 }
 
-# Waits for another change, and ends what one has left. What a crash interrupted is not reverted, because the host may have
-# changed since. Its records are in place, so the next apply finishes it.
+# Takes the host's lock, and ends what an earlier change has left. An unconfirmed trial is reverted. A change that a crash
+# interrupted is not, because the host may have changed since. Its records are in place, so the next apply finishes it.
 settle() {
     umask 022
-    mkdir -p "$store" "$run/due" && chmod 700 "$store" "$run" && exec 9> "$run/lock" && flock 9 || exit 1
+    ensure_directory "$store" && ensure_directory "$run/due" && chmod 700 "$store" "$run" && exec 9> "$run/lock" && flock 9 || exit 1
     if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; fi
     if [ -u "$trial" ]; then
         keep_trial || die "cannot move $trial aside, so nothing was changed; is the disk full?"
@@ -55,6 +56,7 @@ settle() {
     fi
 }
 
+# Every change writes a new revision, which tells other runs that their facts are outdated.
 revise() { echo "$(date +%s)-$$" > "$run/revision"; }
 
 # change SUBJECT REVISION: runs the function `actions`, unless another change has come since skep read that revision.
@@ -62,7 +64,9 @@ change() {
     trap : HUP PIPE
     changed='' saved=0
     settle > /dev/null
-    [ "$(cat "$run/revision" 2> /dev/null)" = "$2" ] || { say outdated; return 1; }
+    revision=
+    [ ! -e "$run/revision" ] || read -r revision < "$run/revision"
+    [ "$revision" = "$2" ] || { say outdated; return 1; }
     revise
     # shellcheck disable=SC2016
     if ! { mkdir "$trial" && printf '%s\n' "$1" > "$trial/subject" && printf '%s\n' "$library" '"$@"' > "$trial/revert"; }; then
@@ -97,10 +101,12 @@ play() {
     done
     return $played
 }
+# Prints the lines of one of the trial's lists, last first.
 backward() { [ ! -e "$trial/$1" ] || sed '1!G;h;$!d' "$trial/$1"; }
 
-# The records return only if the host has, because they are all that can still restore it otherwise.
-# Until then the setuid bit, which a full disk has room for, keeps `settle` from deleting the earlier files.
+# Restores the host, then the records, and then the units. If the host cannot be restored, the records stay as they are, because
+# a later removal needs them. The setuid bit on $trial marks an unfinished revert, so that `settle` keeps the earlier files.
+# Unlike a marker file, the bit needs no room on a full disk.
 revert() {
     chmod u+s "$trial"
     revise
@@ -118,6 +124,7 @@ revert() {
     [ $working = 0 ] || return 4
 }
 
+# Moves the files of a failed revert aside, for the user to put back.
 keep_trial() {
     kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
     # shellcheck disable=SC2086
@@ -126,7 +133,7 @@ keep_trial() {
 }
 
 finish() {
-    play "$(backward tidy)" > /dev/null
+    [ ! -e "$trial/tidy" ] || play "$(backward tidy)" > /dev/null
     # shellcheck disable=SC2086
     rm -rf "$trial/armed" $boot_hooks "$trial" "$log"
 }
@@ -150,7 +157,7 @@ guard() {
     for each in "$trial/revert" "$trial/armed" $boot_hooks; do [ ! -e "$each" ] || sync "$each"; done
 }
 
-# watch_trial TOKEN SECONDS
+# watch_trial TOKEN SECONDS: the timer. It starts counting when the change has released the lock.
 watch_trial() {
     (umask 077 && mkdir -p "$run")
     flock "$run/lock" true
@@ -161,6 +168,7 @@ watch_trial() {
 }
 
 # The actions on undo records, whose names are paths below $store. A note is replaced and never edited, so a link saves it.
+# keep_note NAME: lets a revert put the note back, or delete a new one.
 keep_note() {
     saved=$((saved + 1))
     if exists "$store/$1"; then
@@ -178,7 +186,7 @@ open_record() {
 save_note() {
     keep_note "$1"
     [ ! -s "$trial/note" ] || sync "$trial/note"
-    case $1 in */*) mkdir -p "$store/${1%/*}" ;; esac
+    case $1 in */*) ensure_directory "$store/${1%/*}" ;; esac
     mv -f "$trial/note" "$store/$1"
 }
 # put_note NAME TEXT

@@ -29,12 +29,22 @@ say_packages() {
         sed -n 's/^solvable_name: */=held /p; s/^name = "\(.*\)"$/=held \1/p; s/^\([0-9]*:\)\{0,1\}\([A-Za-z0-9][^ ]*\)-[^- ]*-[^- ]*$/=held \2/p'
 }
 
+# Prints each name of which apt has a version to install.
+names_with_candidate() {
+    apt-cache policy -o APT::Cmd::Pattern-Only=true "$@" 2> /dev/null |
+        awk '/^[^ ]+:$/ { name = substr($0, 1, length($0) - 1) } $1 == "Candidate:" && $2 != "(none)" { print name }'
+}
 # Prints each name for which apt would install another package, and that package.
 virtual_names() {
     [ "$tool" = apt-get ] || return 0
+    # A simulated installation takes seconds, and apt replaces only a name that has no candidate.
+    real_names=$(names_with_candidate "$@")
+    for each; do shift; listed "$each" "$real_names" || set -- "$@" "$each"; done
+    [ $# != 0 ] || return 0
     apt-get -s install -o quiet=0 -o APT::Cmd::Pattern-Only=true -o APT::Install-Recommends=false "$@" 2> /dev/null |
         sed -n "s/^Note, selecting '\(.*\)' instead of '\(.*\)'$/\2$tab\1/p"
 }
+# The loop, here and below, filters the arguments: it takes each from the front, and appends those that stay.
 say_virtual() {
     for each; do shift; is_installed "$each" || set -- "$@" "$each"; done
     [ $# = 0 ] || say_each virtual "$(virtual_names "$@")"
