@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
-# settings.sh: times 40 host settings on five hosts, with skep and with Ansible (pipelining, ten forks, no facts).
+# settings.sh [apply]: times 40 host settings on five hosts, with skep and with Ansible (pipelining, ten forks, no facts).
+# Prints the medians of RUNS runs (default: 3). With "apply", it times only the first apply. SKEP names an installation to use.
 # Each tool gets new hosts, which are created outside the timed part, with Python and current package lists.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
+only=${1:-}
+[[ $only =~ ^(apply)?$ ]] || fail "Usage: settings.sh [apply]"
 command -v ansible-playbook >/dev/null || fail "Ansible is missing. Run: apt-get install ansible"
 
 # setting BLOCK TASK...: adds a block to the topology, and its tasks to the playbook.
@@ -74,20 +77,36 @@ check_hosts() {
         fail "$1 did not configure the hosts"
 }
 
-# row LABEL SKEP ANSIBLE
-row() { awk "BEGIN { printf \"| $1 | %.1f | %.1f | %.2f |\n\", $2, $3, $2 / $3 }"; }
+# measure NAME COMMAND...: adds the time of one run to the file NAME.times.
+measure() {
+    local time
+    time=$(seconds "${@:2}")
+    echo "$time" >>"$work/$1.times"
+    echo "$1: $time s" >&2
+}
 
-new_hosts
-apply=$(seconds "$skep" -chdir="$work/run" apply -auto-approve)
-check_hosts skep
-plan=$(seconds "$skep" -chdir="$work/run" plan -detailed-exitcode)
-destroy_hosts
+median_of() { sort -n "$work/$1.times" | awk '{ all[NR] = $1 } END { print all[int((NR + 1) / 2)] }'; }
 
-new_hosts
-playbook=$(seconds with_ansible)
-check_hosts Ansible
-check=$(seconds with_ansible --check)
+# row LABEL SKEP_TIMES ANSIBLE_TIMES
+row() {
+    awk -v label="$1" -v ours="$(median_of "$2")" -v theirs="$(median_of "$3")" \
+        'BEGIN { printf "| %s | %.1f | %.1f | %.2f |\n", label, ours, theirs, ours / theirs }'
+}
+
+for ((run = 0; run < ${RUNS:-3}; run++)); do
+    new_hosts
+    measure apply "$skep" -chdir="$work/run" apply -auto-approve
+    check_hosts skep
+    [ -n "$only" ] || measure plan "$skep" -chdir="$work/run" plan -detailed-exitcode
+    destroy_hosts
+
+    new_hosts
+    measure playbook with_ansible
+    check_hosts Ansible
+    [ -n "$only" ] || measure check with_ansible --check
+    destroy_hosts
+done
 
 echo "| Work | skep | Ansible | Ratio |"
-row "First apply" "$apply" "$playbook"
-row "No-op plan, and --check" "$plan" "$check"
+row "First apply" apply playbook
+[ -n "$only" ] || row "No-op plan, and --check" plan check
