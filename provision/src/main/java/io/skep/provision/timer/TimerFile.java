@@ -45,6 +45,16 @@ final class TimerFile {
                 && TimerCommands.digest(code).equals(codeDigest);
     }
 
+    /**
+     * Returns the variables that {@code timer.sh} reads. Three concern the time zone, with instants and offsets in seconds:
+     *
+     * <ul>
+     *   <li>{@code first_offset} is the UTC offset before the first clock change.
+     *   <li>{@code changes} lists the clock changes as {@code INSTANT:OFFSET}. {@code 1774746000:7200} says that Berlin
+     *       is two hours ahead of UTC from 29 March 2026 on.
+     *   <li>{@code wall_clock} is false for a schedule that runs in every hour, which a clock change does not affect.
+     * </ul>
+     */
     private static String header(TimerScript script) {
         Cron cron = script.schedule();
         ZoneRules rules = cron.zone().getRules();

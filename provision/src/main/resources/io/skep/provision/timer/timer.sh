@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# What every timer can use. TimerFile writes the timer's directories, its schedule and engine_is_up in front of this.
+# What every timer can use. TimerFile writes the variables and engine_is_up in front of this, and documents them.
+# Hosts get this text without its comment lines. Any other edit makes every installed timer differ from the topology.
 set -euf
 export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin" HOME="${HOME:-/root}" LC_ALL=C
 
@@ -16,16 +17,20 @@ matches() {
     if has "$days" "$3"; then $either_day || has "$weekdays" "$5"; else $either_day && has "$weekdays" "$5"; fi
 }
 
-# The counterpart of Cron.next.
+# Succeeds if the schedule has a run at that instant. The counterpart of Cron.next.
 is_due() { # SECONDS
+    # Finds the zone's last clock change in $changes: its instant, the UTC offset before it, and the offset since.
     offset=$first_offset before=$first_offset changed=0
     for change in $changes; do
         [ "${change%:*}" -le "$1" ] || break
         before=$offset offset=${change#*:} changed=${change%:*}
     done
     wall=$(($1 + offset))
+    # A schedule that names its hours, such as "30 2 * * *", runs once even on the day of a change.
     if $wall_clock; then
+        # The clock went back from 03:00 to 02:00: nothing is due in the repeated hour.
         [ $(($1 - changed)) -ge $((before - offset)) ] || return 1
+        # The clock jumps from 02:00 to 03:00 right now: the loop below tries each skipped minute.
         [ "$1" -ne "$changed" ] || wall=$(($1 + before))
     fi
     until matches $wall; do
