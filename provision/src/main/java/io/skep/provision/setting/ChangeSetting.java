@@ -166,7 +166,8 @@ public record ChangeSetting(
         }
         return remove
                 ? Entries.NONE
-                : KeptFields.record(SettingType.outputs(kind(), setting.claims()), KeptFields.in(spec), Entries.NONE);
+                : IgnoredSettingFields.record(
+                        SettingType.outputs(kind(), setting.claims()), IgnoredSettingFields.in(spec), Entries.NONE);
     }
 
     /** Returns false, and changes nothing, if another topology has made a change between the reading and this one. */
@@ -194,7 +195,7 @@ public record ChangeSetting(
     private void validate(Entries values, SettingIntent intent) {
         Map<String, String> problems = kind().problems(address, values).errors();
         // What others have added need not be in a form that skep accepts.
-        Stream.of("keys", "target", "sha256").filter(intent::keeps).forEach(problems::remove);
+        Stream.of("keys", "target", "sha256").filter(intent::ignores).forEach(problems::remove);
         if (!problems.isEmpty()) {
             throw new UserError(
                     String.join(" ", problems.values()), NextStep.manual("Correct " + address.block() + "."));

@@ -6,12 +6,12 @@ import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.kind.PackageSetting;
 import io.skep.provision.setting.kind.ResticSetting;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,34 +33,48 @@ record HostRestic(String version, boolean reported) {
             "ubuntu.*22[.-]?04(?!\\d)|jammy", "0.12.1",
             "debian.11(?!\\d)|bullseye", "0.11.0");
 
-    static HostRestic of(Setting setting, Entries host, Optional<SettingFacts> answer) {
-        Optional<String> reported = answer.flatMap(said -> setting instanceof ResticSetting archive
-                ? archive.version(said)
-                : said.first("version").or(() -> said.first("candidate")));
-        if (reported.isPresent()) {
-            return new HostRestic(reported.get(), true);
-        } else if (setting instanceof ResticSetting archive) {
-            Matcher release = RELEASE.matcher(archive.file().location());
-            return new HostRestic(release.find() ? release.group(1) : "", false);
-        } else if (!(setting instanceof PackageSetting packages)
-                || packages.hasRepository()
-                || !packages.names().contains("restic")) {
-            return new HostRestic("", false);
-        }
-        String system = answer.map(said -> said.all("system").stream())
-                .orElseGet(() -> images(host))
-                .collect(Collectors.joining(" "))
-                .toLowerCase(Locale.ROOT);
-        return new HostRestic(
-                PACKAGES.entrySet().stream()
-                        .filter(known ->
-                                Pattern.compile(known.getKey()).matcher(system).find())
-                        .map(Map.Entry::getValue)
-                        .max(String::compareTo)
-                        .orElse(""),
-                false);
+    /**
+     * Returns what the host has reported, and otherwise a guess.
+     *
+     * @param host the host's spec
+     * @param facts empty if the host cannot be asked yet
+     */
+    static HostRestic of(Setting setting, Entries host, Optional<SettingFacts> facts) {
+        return facts.flatMap(said -> reportedVersion(setting, said))
+                .map(version -> new HostRestic(version, true))
+                .orElseGet(() -> new HostRestic(guessVersion(setting, host, facts), false));
     }
 
+    /** Returns the version that is installed, or else the one that the package manager would install. */
+    private static Optional<String> reportedVersion(Setting setting, SettingFacts facts) {
+        return setting instanceof ResticSetting archive
+                ? archive.version(facts)
+                : facts.first("version").or(() -> facts.first("candidate"));
+    }
+
+    private static String guessVersion(Setting setting, Entries host, Optional<SettingFacts> facts) {
+        if (setting instanceof ResticSetting archive) {
+            Matcher release = RELEASE.matcher(archive.file().location());
+            return release.find() ? release.group(1) : "";
+        } else if (setting instanceof PackageSetting packages
+                && !packages.hasRepository()
+                && packages.names().contains("restic")) {
+            List<String> systemNames = facts.map(said -> said.all("system"))
+                    .orElseGet(() -> images(host).toList());
+            return packagedVersion(String.join(" ", systemNames).toLowerCase(Locale.ROOT));
+        }
+        return "";
+    }
+
+    private static String packagedVersion(String system) {
+        return PACKAGES.entrySet().stream()
+                .filter(known -> Pattern.compile(known.getKey()).matcher(system).find())
+                .map(Map.Entry::getValue)
+                .max(String::compareTo)
+                .orElse("");
+    }
+
+    /** Returns the names of images and templates in a host's spec, whatever its driver calls them. */
     private static Stream<String> images(Entries settings) {
         return settings.entries().entrySet().stream().flatMap(field -> switch (field.getValue()) {
             case Value.Text(String text) when field.getKey().matches("image|image_family|template") -> Stream.of(text);

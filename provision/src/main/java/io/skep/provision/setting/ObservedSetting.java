@@ -42,7 +42,7 @@ final class ObservedSetting {
     private final Address host;
     private final Question question;
     private final SettingKind kind;
-    private final KeptFields kept;
+    private final IgnoredSettingFields ignored;
 
     private ObservedSetting(ReadContext context, RefreshTarget target, Address host) {
         this.context = context;
@@ -50,7 +50,7 @@ final class ObservedSetting {
         this.host = host;
         this.question = Question.of(context, target);
         this.kind = question.kind();
-        this.kept = KeptFields.of(context, target);
+        this.ignored = IgnoredSettingFields.of(context, target);
     }
 
     static Observed read(ReadContext context, RefreshTarget target, Address host)
@@ -142,7 +142,7 @@ final class ObservedSetting {
             return new Observed.Absent(
                     target.stored().isPresent() && isRecorded(facts, setting) ? "skep's record of it" : "");
         }
-        if (kept.removed() && loses) {
+        if (ignored.removed() && loses) {
             seen.hideStoredContent();
         }
         if (facts.has("due")) {
@@ -164,8 +164,8 @@ final class ObservedSetting {
         List<Diagnostic> warnings = new ArrayList<>(seen.warnings());
         if (seen.hasUnrecordedSharing()
                 && target.stored().isPresent()
-                && !KeptFields.hasContent(KeptFields.in(target.outputs()))) {
-            warnings.add(KeptFields.UNRECORDED);
+                && !IgnoredSettingFields.hasContent(IgnoredSettingFields.in(target.outputs()))) {
+            warnings.add(IgnoredSettingFields.UNRECORDED);
         }
 
         SettingReadings readings = SettingReadings.of(context);
@@ -188,7 +188,7 @@ final class ObservedSetting {
     }
 
     private Observed present(SettingObservation seen, List<String> removal) {
-        if (KeptFields.hasContent(kept.names())) {
+        if (IgnoredSettingFields.hasContent(ignored.names())) {
             seen.hideStoredContent();
         }
         if (target.stored().isEmpty()) {
@@ -203,7 +203,7 @@ final class ObservedSetting {
         }
         return new Observed.Present(
                 values,
-                KeptFields.record(
-                        SettingType.outputs(kind, question.intent().dropped()), kept.names(), target.outputs()));
+                IgnoredSettingFields.record(
+                        SettingType.outputs(kind, question.intent().dropped()), ignored.names(), target.outputs()));
     }
 }

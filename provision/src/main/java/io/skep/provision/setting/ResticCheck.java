@@ -33,7 +33,12 @@ import java.util.stream.Stream;
  */
 public final class ResticCheck implements PlanCheck {
 
-    /** A host's restic, which is certain if the host reported it and nothing else in the plan may bring another. */
+    /**
+     * The restic that a host will have after the plan.
+     *
+     * @param certain whether the host reported it, and nothing else in the plan may bring another
+     * @param changes whether the plan installs it
+     */
     private record Expected(HostRestic restic, boolean certain, boolean changes) {}
 
     @Override
@@ -51,117 +56,149 @@ public final class ResticCheck implements PlanCheck {
         Stream.of(Kinds.PACKAGE, Kinds.RESTIC)
                 .flatMap(kind -> context.desiredAddresses(kind).stream())
                 .filter(ResticSettings::installsRestic)
-                .forEach(check::setting);
-        context.desiredAddresses(Kinds.BACKUP).forEach(check::backup);
+                .forEach(check::checkSetting);
+        context.desiredAddresses(Kinds.BACKUP).forEach(check::checkBackup);
         return check.diagnostics.toList();
     }
 
+    /** One run of the check. The settings come first, because they fill {@code hosts}. */
     private record Check(
             PlanContext context,
             ResticSurvey survey,
             SortedMap<Address, Expected> hosts,
             SharedDiagnostics diagnostics) {
 
-        void setting(Address setting) {
-            Setting spec = SettingKinds.read(setting, spec(setting));
-            Address host = OnHostType.hostOf(setting, spec(setting));
-            Optional<SettingFacts> answer = context.survey(SettingReadings.class)
-                    .map(readings -> readings.desired().get(setting))
+        /** Notes which restic a setting gives its host, and reports if the setting cannot install it. */
+        void checkSetting(Address address) {
+            Setting setting = SettingKinds.read(address, spec(address));
+            Address host = hostOf(address);
+            Optional<SettingFacts> facts = context.survey(SettingReadings.class)
+                    .map(readings -> readings.desired().get(address))
                     .filter(_ -> !(context.change(host) instanceof Change.Replace));
-            HostRestic restic = HostRestic.of(spec, spec(host), answer);
+            HostRestic restic = HostRestic.of(setting, spec(host), facts);
             boolean isMissing = restic.version().equals(HostRestic.NONE);
             List<Setting> others = isMissing || restic.isOld() ? otherChanges(host) : List.of();
             boolean certain = restic.reported()
                     && others.isEmpty()
                     && context.desiredAddresses(HookType.KIND).stream().noneMatch(this::changes);
-            hosts.put(host, new Expected(restic, certain, changes(setting)));
-            if (!changes(setting)) {
+            Expected expected = new Expected(restic, certain, changes(address));
+            hosts.put(host, expected);
+            if (!expected.changes()) {
                 return;
-            } else if (spec instanceof ResticSetting archive) {
-                archive(setting, host, archive, answer);
-            } else if (isMissing
-                    && others.stream()
-                            .flatMap(other -> other instanceof PackageSetting packages
-                                    ? packages.names().stream()
-                                    : Stream.empty())
-                            .noneMatch(name -> name.matches(".*(epel|spal|restic).*"))) {
-                Diagnostic missing = SettingWarnings.RESTIC_NOT_AVAILABLE
-                        .of(
-                                restic.reported()
-                                        ? ", but it is not installed there, and no enabled repository has it."
-                                        : ", but that system has no such package by default.")
-                        .withHint(ResticSettings.ADVICE
-                                + " Or add a repository that has it, such as EPEL, or install it by hand.");
-                diagnostics.add(host, List.of(host), "Backups need restic on ", certain ? missing.asError() : missing);
+            }
+            if (setting instanceof ResticSetting archive) {
+                checkArchive(address, archive, facts);
+            } else if (isMissing && others.stream().noneMatch(Check::mayBringRestic)) {
+                reportMissing(host, expected);
             }
         }
 
-        private void archive(Address setting, Address host, ResticSetting spec, Optional<SettingFacts> answer) {
-            ResticSurvey.Content content = survey.archives().get(spec.file());
-            if (content == null || answer.flatMap(spec::version).isPresent()) {
+        /** The packages of EPEL and SPAL add repositories that have restic. */
+        private static boolean mayBringRestic(Setting setting) {
+            return setting instanceof PackageSetting packages
+                    && packages.names().stream().anyMatch(name -> name.matches(".*(epel|spal|restic).*"));
+        }
+
+        private void reportMissing(Address host, Expected expected) {
+            Diagnostic missing = SettingWarnings.RESTIC_NOT_AVAILABLE
+                    .of(
+                            expected.restic().reported()
+                                    ? ", but it is not installed there, and no enabled repository has it."
+                                    : ", but that system has no such package by default.")
+                    .withHint(ResticSettings.ADVICE
+                            + " Or add a repository that has it, such as EPEL, or install it by hand.");
+            diagnostics.add(
+                    host, List.of(host), "Backups need restic on ", expected.certain() ? missing.asError() : missing);
+        }
+
+        private void checkArchive(Address address, ResticSetting archive, Optional<SettingFacts> facts) {
+            ResticSurvey.Content content = survey.archives().get(archive.file());
+            boolean isInstalled = facts.flatMap(archive::version).isPresent();
+            if (content == null || isInstalled) {
                 return;
             }
-            Optional<String> mismatch = answer.stream()
-                    .flatMap(said -> said.all("machine").stream())
-                    .flatMap(machine -> Architecture.ofKernel(machine).stream())
-                    .flatMap(own -> content.architecture().stream()
-                            // Most 64-bit Arm processors run 32-bit programs too.
-                            .filter(built -> built != own && !(built == Architecture.ARM && own == Architecture.ARM64))
-                            .map(built -> "it is for " + built.dockerName() + ", not " + own.dockerName()))
-                    .findFirst();
+            Optional<String> mismatch = facts.flatMap(said -> architectureMismatch(content, said));
+            String hint = mismatch.isPresent()
+                    ? "Write one restic block for each architecture, and select its hosts with \"hosts\"."
+                    : "Correct the block's file and sha256.";
             content.problem()
                     .or(() -> mismatch)
                     .ifPresent(problem -> diagnostics.add(
-                            host,
+                            hostOf(address),
                             List.of(),
-                            setting.block() + " cannot install " + spec.file().location() + " on ",
+                            address.block() + " cannot install "
+                                    + archive.file().location() + " on ",
                             Diagnostic.error("restic archive cannot be used", ": " + problem + ".")
-                                    .withHint(
-                                            mismatch.isPresent()
-                                                    ? "Write one restic block for each architecture, and select its hosts with \"hosts\"."
-                                                    : "Correct the block's file and sha256.")));
+                                    .withHint(hint)));
         }
 
-        void backup(Address backup) {
-            Address own = OnHostType.hostOf(backup, spec(backup));
+        private static Optional<String> architectureMismatch(ResticSurvey.Content content, SettingFacts facts) {
+            Optional<Architecture> reported = facts.first("machine").flatMap(Architecture::ofKernel);
+            if (reported.isEmpty() || content.architecture().isEmpty()) {
+                return Optional.empty();
+            }
+            Architecture ofHost = reported.get();
+            Architecture ofBinary = content.architecture().get();
+            // Most 64-bit Arm processors run 32-bit programs too.
+            boolean runs = ofBinary == ofHost || (ofBinary == Architecture.ARM && ofHost == Architecture.ARM64);
+            return runs
+                    ? Optional.empty()
+                    : Optional.of("it is for " + ofBinary.dockerName() + ", not " + ofHost.dockerName());
+        }
+
+        /** Reports the hosts that need a backup's repository, but whose restic is too old for format 2. */
+        void checkBackup(Address backup) {
+            Address volumeHost = hostOf(backup);
             Format format = survey.formats().getOrDefault(backup, Format.UNKNOWN);
-            String repository = "the repository of " + backup.as(Kinds.VOLUME);
-            // Whichever host opens a new repository first decides its format.
-            boolean mayBeTwo = format == Format.UNKNOWN
-                    || (format == Format.ABSENT
-                            && context.desiredAddresses(Kinds.BACKUP).stream()
-                                    .filter(other -> spec(other)
-                                            .get("repository")
-                                            .equals(spec(backup).get("repository")))
-                                    .anyMatch(other -> !isOld(OnHostType.hostOf(other, spec(other)))));
-            if (format != Format.TWO && !(mayBeTwo && (changes(backup) || !isOld(own)))) {
+            // An unchanged backup on an old restic works, so its repository has format 1.
+            boolean worksWithOldRestic = !changes(backup) && isOld(volumeHost);
+            if (format != Format.TWO && (worksWithOldRestic || !mayGetFormatTwo(backup, format))) {
                 return;
             }
-            String reason = format == Format.TWO
-                    ? " cannot read " + repository + ", whose format needs 0.14 or later."
-                    : " cannot read " + repository + " if restic 0.14 or later creates it, or has created it.";
             hosts.forEach((host, expected) -> {
-                boolean isOwn = host.equals(own);
                 boolean isManager =
                         TopologyFacts.SwarmNode.of(spec(host.node())).isManager();
-                if (expected.restic().isOld() && (isOwn || (isManager && !isOld(own)))) {
-                    boolean certain = isOwn
-                            && format == Format.TWO
-                            && expected.certain()
-                            && (changes(backup) || expected.changes());
-                    String consequence = isOwn
-                            ? " The volume could be neither backed up nor restored there."
-                            : " Its snapshots could not be listed once " + own.label() + " is lost.";
-                    Diagnostic tooOld = SettingWarnings.RESTIC_TOO_OLD
-                            .of(reason + consequence)
-                            .withHint(ResticSettings.ADVICE);
-                    diagnostics.add(
-                            host,
-                            List.of(host, backup, backup.as(Kinds.VOLUME)),
-                            "restic " + expected.restic().version() + " on ",
-                            certain ? tooOld.asError() : tooOld);
+                boolean needsRepository = host.equals(volumeHost) || (isManager && !isOld(volumeHost));
+                if (needsRepository && expected.restic().isOld()) {
+                    reportTooOld(backup, format, host, expected);
                 }
             });
+        }
+
+        /** Whichever host opens a new repository first decides its format. */
+        private boolean mayGetFormatTwo(Address backup, Format format) {
+            if (format != Format.ABSENT) {
+                return format == Format.UNKNOWN;
+            }
+            return context.desiredAddresses(Kinds.BACKUP).stream()
+                    .filter(other ->
+                            spec(other).get("repository").equals(spec(backup).get("repository")))
+                    .anyMatch(other -> !isOld(hostOf(other)));
+        }
+
+        private void reportTooOld(Address backup, Format format, Address host, Expected expected) {
+            boolean hasVolume = host.equals(hostOf(backup));
+            String reason = " cannot read the repository of " + backup.as(Kinds.VOLUME)
+                    + (format == Format.TWO
+                            ? ", whose format needs 0.14 or later."
+                            : " if restic 0.14 or later creates it, or has created it.");
+            String consequence = hasVolume
+                    ? " The volume could be neither backed up nor restored there."
+                    : " Its snapshots could not be listed once "
+                            + hostOf(backup).label() + " is lost.";
+            Diagnostic tooOld =
+                    SettingWarnings.RESTIC_TOO_OLD.of(reason + consequence).withHint(ResticSettings.ADVICE);
+            boolean planWouldFail =
+                    hasVolume && format == Format.TWO && expected.certain() && (changes(backup) || expected.changes());
+            diagnostics.add(
+                    host,
+                    List.of(host, backup, backup.as(Kinds.VOLUME)),
+                    "restic " + expected.restic().version() + " on ",
+                    planWouldFail ? tooOld.asError() : tooOld);
+        }
+
+        private Address hostOf(Address resource) {
+            return OnHostType.hostOf(resource, spec(resource));
         }
 
         private boolean isOld(Address host) {
@@ -175,7 +212,7 @@ public final class ResticCheck implements PlanCheck {
                     .flatMap(kind -> context.desiredAddresses(kind).stream())
                     .filter(other ->
                             PackageSetting.programOf(other.block().toString()).isEmpty() && changes(other))
-                    .filter(other -> OnHostType.hostOf(other, spec(other)).equals(host))
+                    .filter(other -> hostOf(other).equals(host))
                     .map(other -> SettingKinds.read(other, spec(other)))
                     .toList();
         }

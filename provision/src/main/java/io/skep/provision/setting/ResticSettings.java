@@ -7,11 +7,21 @@ import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SelectedHosts.Candidate;
 import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.kind.PackageSetting;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Decides which hosts get restic from which block: one that lists them, else one without {@code hosts}, else the package. */
+/**
+ * Decides which block gives a host its restic. The first that applies wins:
+ *
+ * <ol>
+ *   <li>a {@code restic} block that lists the host in {@code hosts}
+ *   <li>a {@code restic} block without {@code hosts}, if the host is a manager or has a backed-up volume
+ *   <li>the package that backups imply
+ * </ol>
+ */
 final class ResticSettings {
 
     static final String ADVICE =
@@ -33,28 +43,34 @@ final class ResticSettings {
 
     /** Returns the hosts of a setting that {@link #installsRestic}. */
     static List<Candidate> select(Resource setting, SelectedHosts hosts, SortedMap<Address, Resource> resources) {
-        SettingControls spec = SettingControls.of(setting.spec());
+        Optional<List<String>> listed = listedHosts(setting);
         boolean isArchive = setting.address().is(Kinds.RESTIC);
-        if (isArchive && spec.hosts().isPresent()) {
-            return hosts.matching(spec.hosts().get());
+        if (isArchive && listed.isPresent()) {
+            return hosts.matching(listed.get());
         }
-        // A manager lists the snapshots when a volume's host is lost.
-        List<String> needing = Stream.concat(
-                        Stream.of("role=manager"),
-                        of(Kinds.BACKUP, resources)
-                                .map(backup -> OnHostType.hostOf(backup.address(), backup.spec())
-                                        .toString()))
+        List<String> needing = selectorsOfHostsInNeed(resources);
+        List<Candidate> candidates = isArchive
+                ? hosts.matching(needing)
+                : listed.map(hosts::matching).orElse(hosts.all());
+        List<String> taken = new ArrayList<>();
+        // An archive without "hosts" takes the hosts in need from the package.
+        of(Kinds.RESTIC, resources)
+                .forEach(archive -> taken.addAll(listedHosts(archive).orElse(isArchive ? List.of() : needing)));
+        return candidates.stream()
+                .filter(host -> taken.stream().noneMatch(host::matches))
                 .toList();
-        List<String> taken = of(Kinds.RESTIC, resources)
-                .flatMap(other ->
-                        SettingControls.of(other.spec()).hosts().orElse(isArchive ? List.of() : needing).stream())
-                .toList();
-        return (isArchive
-                        ? hosts.matching(needing)
-                        : spec.hosts().map(hosts::matching).orElse(hosts.all()))
-                .stream()
-                        .filter(host -> taken.stream().noneMatch(host::matches))
-                        .toList();
+    }
+
+    private static Optional<List<String>> listedHosts(Resource setting) {
+        return SettingControls.of(setting.spec()).hosts();
+    }
+
+    /** A manager needs restic too, because it lists the snapshots when a volume's host is lost. */
+    private static List<String> selectorsOfHostsInNeed(SortedMap<Address, Resource> resources) {
+        Stream<String> withBackups = of(Kinds.BACKUP, resources)
+                .map(backup ->
+                        OnHostType.hostOf(backup.address(), backup.spec()).toString());
+        return Stream.concat(Stream.of("role=manager"), withBackups).toList();
     }
 
     private static Stream<Resource> of(String kind, SortedMap<Address, Resource> resources) {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  */
 record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> formats) {
 
+    /** The version of a repository's format. {@code ABSENT} stands for a repository that does not exist yet. */
     enum Format {
         ONE,
         TWO,
@@ -44,6 +45,7 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         UNKNOWN
     }
 
+    /** The architecture of the binary in an archive, or why the archive cannot be read. */
     record Content(Optional<Architecture> architecture, Optional<String> problem) {}
 
     static Optional<Record> read(ReadContext context, SurveyScope scope) throws InterruptedException {
@@ -69,9 +71,7 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
             // The plan may yet replace the host, so its image counts too.
             anyOld |= HostRestic.of(spec, host, answer).isOld()
                     || HostRestic.of(spec, host, Optional.empty()).isOld();
-            if (answer.flatMap(said ->
-                            spec instanceof ResticSetting archive ? archive.version(said) : said.first("version"))
-                    .isPresent()) {
+            if (answer.filter(said -> isInstalled(spec, said)).isPresent()) {
                 withRestic.add(address);
             } else if (spec instanceof ResticSetting archive
                     && !OpaqueValues.containsUnknown(setting.getValue().get("archive"))) {
@@ -86,7 +86,11 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         return Optional.of(survey);
     }
 
-    /** A simulated host needs no archive, and the directory of a test has none. */
+    private static boolean isInstalled(Setting setting, SettingFacts facts) {
+        return setting instanceof ResticSetting archive ? archive.version(facts).isPresent() : facts.has("version");
+    }
+
+    /** Opens a local archive once. It may be missing for a simulated host, because the directory of a test has none. */
     private void examine(ReadContext context, InstallerFile archive, Entries host) {
         if (archive.isUrl()
                 || archives.containsKey(archive)
@@ -107,15 +111,7 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
             return Format.UNKNOWN;
         }
         BackupSpec backup = BackupSpec.of(values);
-        Address own = OnHostType.hostOf(address, values);
-        // Such a location means something else on each host.
-        boolean isLocal =
-                backup.repository().known().orElse("").matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
-        for (Address host : Stream.concat(Stream.of(own), isLocal ? Stream.empty() : withRestic.stream())
-                .filter(withRestic::contains)
-                .distinct()
-                .limit(2)
-                .toList()) {
+        for (Address host : hostsToAsk(backup, OnHostType.hostOf(address, values), withRestic)) {
             try {
                 return BackupRepository.on(context, backup, host)
                         .format(context)
@@ -126,5 +122,17 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
             }
         }
         return Format.UNKNOWN;
+    }
+
+    /** Returns up to two hosts that have restic and can reach the repository, beginning with the volume's host. */
+    private static List<Address> hostsToAsk(BackupSpec backup, Address volumeHost, List<Address> withRestic) {
+        // A path or a loopback address means something else on each host.
+        boolean isLocal =
+                backup.repository().known().orElse("").matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
+        return Stream.concat(Stream.of(volumeHost), isLocal ? Stream.empty() : withRestic.stream())
+                .filter(withRestic::contains)
+                .distinct()
+                .limit(2)
+                .toList();
     }
 }

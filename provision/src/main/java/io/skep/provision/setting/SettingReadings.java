@@ -56,7 +56,7 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
 
         static Question of(ReadContext context, RefreshTarget target) {
             SettingKind kind = SettingKinds.of(target.address()).orElseThrow();
-            KeptFields kept = KeptFields.of(context, target);
+            IgnoredSettingFields ignored = IgnoredSettingFields.of(context, target);
             List<Entries> specs = Stream.concat(target.stored().stream(), target.desired().stream())
                     .filter(spec -> isReadable(kind, target, spec))
                     .toList();
@@ -73,8 +73,8 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
                     kind,
                     specs,
                     new SettingIntent(
-                            kept.phase(target),
-                            KeptFields.expand(kind, kept.names()),
+                            ignored.phase(target),
+                            IgnoredSettingFields.expand(kind, ignored.names()),
                             claims,
                             List.of(),
                             Optional.empty(),

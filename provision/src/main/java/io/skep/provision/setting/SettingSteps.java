@@ -20,24 +20,26 @@ import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.setting.kind.UnitSetting;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the steps of one kind's settings, with what each needs to know about the rest of the plan. */
 record SettingSteps(SettingKind kind, PlanContext context) {
 
+    /** Returns the steps of a create or an update. */
     List<Step> configuration(Address address, Entries spec) {
         List<String> dropped = storedClaims(address);
         dropped.removeAll(kind.read(address, spec).claims());
         List<String> ignored = IgnoreChanges.fields(context.lifecycle(address));
-        // A create sets all but the content of a file that it finds, such as one on the data disk of a replaced host.
-        List<String> kept = KeptFields.expand(kind, ignored).stream()
+        // A create ignores nothing but the content. The file may be there already, as on the data disk of a replaced
+        // host.
+        List<String> kept = IgnoredSettingFields.expand(kind, ignored).stream()
                 .filter(field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
                 .toList();
-        Entries values = with(KeptFields.record(spec, ignored, Entries.NONE), ChangeSetting.KEPT, kept);
+        Entries values = with(IgnoredSettingFields.record(spec, ignored, Entries.NONE), ChangeSetting.KEPT, kept);
         values = with(
                 values,
                 ChangeSetting.ARRIVING,
@@ -48,7 +50,7 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                     Values.texts(
                             update.differences().stream().map(Difference::path).toList()));
         }
-        return complete(address, values, false, withoutHeirs(address, spec, dropped));
+        return changeAndRestart(address, values, false, withoutHeirs(address, spec, dropped));
     }
 
     List<Step> removal(Address address, Entries before) {
@@ -64,15 +66,17 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         }
         List<String> ignored = Stream.concat(
                         IgnoreChanges.fields(context.lifecycle(address.withoutDeposedSuffix())).stream(),
-                        KeptFields.in(outputs(address)).stream())
+                        IgnoredSettingFields.in(outputs(address)).stream())
                 .distinct()
                 .toList();
-        // Without a reading, content may be lost.
+        // If the host could not be read, the plan must assume that a file has edits to lose.
         boolean loses = reading(address.withoutDeposedSuffix())
                 .map(Reading::losesContent)
-                .orElse((address.is(Kinds.FILE) || kind.equals(UnitSetting.KIND)) && !KeptFields.hasContent(ignored));
+                .orElse((address.is(Kinds.FILE) || kind.equals(UnitSetting.KIND))
+                        && !IgnoredSettingFields.hasContent(ignored));
         Entries values = loses ? spec.with(ChangeSetting.LOSES_CONTENT, Values.bool(true)) : spec;
-        return complete(address, with(values, ChangeSetting.KEPT, KeptFields.expand(kind, ignored)), true, dropped);
+        return changeAndRestart(
+                address, with(values, ChangeSetting.KEPT, IgnoredSettingFields.expand(kind, ignored)), true, dropped);
     }
 
     private static Entries with(Entries spec, String field, List<String> items) {
@@ -90,24 +94,18 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                 : context.storedOutputs(address);
     }
 
-    /** A replacement's removal takes the old claims, which may be of another class. */
+    /** Returns the claims that the state lists. A replacement has none, because its removal step undoes the old ones. */
     private List<String> storedClaims(Address address) {
         return new ArrayList<>(
                 context.change(address) instanceof Change.Replace ? List.of() : SettingType.claimsIn(outputs(address)));
     }
 
-    /** Another block on the host may take over, as when one is renamed. */
+    /** Leaves out the claims that another block on the host takes over, as when a block is renamed. */
     private List<String> withoutHeirs(Address address, Entries spec, List<String> claims) {
         if (claims.isEmpty()) {
             return List.of();
         }
-        Set<String> held = SettingKinds.all().stream()
-                .flatMap(other -> context.desiredAddresses(other.keyword()).stream())
-                .filter(other -> !other.equals(address))
-                .flatMap(other -> context.spec(other).stream()
-                        .filter(values -> values.get(Kinds.HOST).equals(spec.get(Kinds.HOST)))
-                        .flatMap(values -> SettingType.records(other, values)))
-                .collect(Collectors.toSet());
+        Set<String> held = recordsOfOtherBlocks(address, spec.get(Kinds.HOST));
         Setting setting = kind.read(address, spec);
         return claims.stream()
                 .filter(claim -> !held.contains(setting.record(claim)))
@@ -116,24 +114,36 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                 .toList();
     }
 
-    private List<Step> complete(Address address, Entries spec, boolean remove, List<String> dropped) {
+    private Set<String> recordsOfOtherBlocks(Address address, Value host) {
+        Set<String> records = new HashSet<>();
+        for (SettingKind anyKind : SettingKinds.all()) {
+            for (Address other : context.desiredAddresses(anyKind.keyword())) {
+                context.spec(other)
+                        .filter(spec ->
+                                !other.equals(address) && spec.get(Kinds.HOST).equals(host))
+                        .ifPresent(spec -> SettingType.records(other, spec).forEach(records::add));
+            }
+        }
+        return records;
+    }
+
+    /** Returns the change, followed by its reboot or the engine's restart if the engine's own steps do not cover that. */
+    private List<Step> changeAndRestart(Address address, Entries spec, boolean remove, List<String> dropped) {
         Address host = OnHostType.hostOf(address, spec);
         SettingControls controls = SettingControls.of(spec);
         boolean hasEngine = context.desiredAddresses(Kinds.ENGINE).contains(host.engine());
         boolean reboots = controls.reboot().is(true)
                 && context.desiredAddresses(Kinds.HOST).contains(host);
-        List<String> markers = reboots
-                ? List.of(RestartForSettings.REBOOT)
-                : controls.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();
+        List<String> markers = List.of();
+        if (reboots) {
+            markers = List.of(RestartForSettings.REBOOT);
+        } else if (controls.restartsEngine() && hasEngine) {
+            markers = List.of(RestartForSettings.RESTART);
+        }
         ChangeSetting change = new ChangeSetting(address, spec, remove, dropped, markers, isInUse(host));
         if (skipsDrain(change)) {
-            change = new ChangeSetting(
-                    address,
-                    spec.with(ChangeSetting.SKIPS_DRAIN, Values.bool(true)),
-                    remove,
-                    dropped,
-                    markers,
-                    change.rolling());
+            Entries marked = spec.with(ChangeSetting.SKIPS_DRAIN, Values.bool(true));
+            change = new ChangeSetting(address, marked, remove, dropped, markers, change.rolling());
         }
         if (remove && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
             // The steps of a new engine know only the blocks that remain.
@@ -144,6 +154,7 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                 : List.of(change);
     }
 
+    /** Returns whether systemd would stop or restart the engine along with one of the step's units, on a node that is not drained. */
     private boolean skipsDrain(ChangeSetting step) {
         boolean isRead = step.remove()
                 || context.survey(SettingReadings.class)

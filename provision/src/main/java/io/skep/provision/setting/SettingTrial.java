@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A change that the host reverts unless skep logs in again.
+ * A change that the host reverts after a minute, unless skep confirms it through a new login.
  *
+ * @param token identifies the trial on the host
  * @param change what the host said when it made the change
  */
 record SettingTrial(ApplyContext context, Connection host, String token, SettingFacts change) {
 
+    /** Ends the trial {@code $2} with the function {@code $1}, which is {@code finish} or {@code revert}. */
     private static final String END = """
             trial=/var/lib/skep/settings/trial
             mkdir -p /run/skep-settings && exec 9> /run/skep-settings/lock && flock 9 || exit 1
@@ -42,6 +44,10 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
     /** A limit on new connections, such as that of ufw, lifts after half a minute without any. */
     private static final int QUIET_SECONDS = 31;
 
+    /** The logins that follow each other within seconds. One more follows a quiet period, if the trial lasts long enough. */
+    private static final int QUICK_ATTEMPTS = 3;
+
+    // The exit statuses of END.
     private static final int ALREADY_REVERTED = 3;
     private static final int PARTLY_REVERTED = 4;
 
@@ -55,7 +61,8 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 String.join(", and ", facts.all("lasting").stream().distinct().toList());
         String failed =
                 facts.has("not_undone") ? " This failed: " + Wording.list(facts.all("not_undone"), 3, "; ") + "." : "";
-        if (facts.has("kept") || (!facts.has("undone") && facts.has("not_undone"))) {
+        boolean revertFailed = facts.has("kept") || (!facts.has("undone") && facts.has("not_undone"));
+        if (revertFailed) {
             return "The change could not be undone." + failed + " The host keeps the earlier files in "
                     + facts.first("kept").orElse(UndoRecord.STORE + "trial") + ".";
         } else if (!facts.has("undone")) {
@@ -66,7 +73,7 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
         return lasting.isEmpty() ? "The change was undone." : Wording.sentence(lasting + "; the rest was undone");
     }
 
-    /** The open connection proves nothing, because it has already logged in. */
+    /** Confirms the change through a new login, or reverts it. The open connection proves nothing about the next login. */
     void confirm(Address target, NextStep advice) throws RemoteException, InterruptedException {
         Instant start = context.now();
         for (int attempt = 1; ; attempt++) {
@@ -77,17 +84,21 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 break;
             } catch (RemoteException failure) {
                 // sshd refuses connections while it restarts, but it penalizes an address for each rejected login.
-                boolean isLate = context.now().isAfter(start.plusSeconds(SECONDS - QUIET_SECONDS - 10));
-                if (attempt > 3 || (attempt == 3 && isLate) || failure instanceof LoginRejectedException) {
+                if (failure instanceof LoginRejectedException || !mayRetry(attempt, start)) {
                     throw new UserError(
                             target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
                             failure,
                             advice);
                 }
-                context.sleep(Duration.ofSeconds(attempt == 3 ? QUIET_SECONDS : attempt));
+                context.sleep(Duration.ofSeconds(attempt == QUICK_ATTEMPTS ? QUIET_SECONDS : attempt));
             }
         }
         throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", true);
+    }
+
+    private boolean mayRetry(int failedAttempts, Instant start) {
+        boolean hasTimeForQuietPeriod = !context.now().isAfter(start.plusSeconds(SECONDS - QUIET_SECONDS - 10));
+        return failedAttempts < QUICK_ATTEMPTS || (failedAttempts == QUICK_ATTEMPTS && hasTimeForQuietPeriod);
     }
 
     /** Reverts the trial through the open connection, or waits for the host's timer if that no longer works. */

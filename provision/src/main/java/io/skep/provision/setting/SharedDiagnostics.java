@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Collects the diagnostics of several hosts. Hosts with the same one share it, and its detail lists them. */
+/**
+ * Merges the same diagnostic of several hosts into one, whose detail lists the hosts. With the lead {@code "user.ann on "} and the
+ * detail {@code ": there is no group ops."}, two hosts give {@code user.ann on a and b: there is no group ops.}
+ */
 final class SharedDiagnostics {
     private static final int MAX_LISTED_HOSTS = 5;
 

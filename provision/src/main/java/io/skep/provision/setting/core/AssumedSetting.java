@@ -45,11 +45,15 @@ public record AssumedSetting(Setting real, Map<String, String> files) implements
 
     @Override
     public boolean observe(SettingObservation seen) {
-        files.forEach((path, content) -> seen.facts()
-                .file(path)
-                .filter(file -> !content.isEmpty()
-                        && !file.fingerprint().equals(HostFile.fingerprintOf(content.getBytes(UTF_8))))
-                .ifPresent(_ -> seen.setInEffect(false)));
+        files.forEach((path, content) -> {
+            Optional<HostFile> file = seen.facts().file(path);
+            String expected = HostFile.fingerprintOf(content.getBytes(UTF_8));
+            if (!content.isEmpty()
+                    && file.isPresent()
+                    && !file.get().fingerprint().equals(expected)) {
+                seen.setInEffect(false);
+            }
+        });
         return claims().stream()
                 .anyMatch(claim -> seen.facts().record(record(claim)).exists());
     }

@@ -8,16 +8,28 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A path that a setting takes over as a whole. Its record keeps what was there before, and the fingerprint of what skep wrote last.
- * It is marked as shared while the content is ignored.
+ * A path that a setting takes over as a whole, and gives back when the setting is removed.
+ *
+ * <p>For example, a block takes over an existing {@code /etc/motd}. {@link #claim} saves the file as the note {@code earlier}, and
+ * {@link #write} notes the fingerprint of the new content as {@code written}. Later, {@link #release} puts the earlier file back.
+ * If the file no longer has the fingerprint {@code written} by then, the plan says that someone's edits are lost.
+ *
+ * @param record the name of the record that has the notes
  */
 public record ClaimedFile(String record, String path) {
 
     public static final int LARGEST = 4 << 20;
 
+    /** Marks a path that skep has taken over. */
     private static final String CLAIMED = "claimed";
+
+    /** The file that was there before. Missing if there was none. */
     private static final String EARLIER = "earlier";
+
+    /** The fingerprint of what skep last put at the path. */
     private static final String WRITTEN = "written";
+
+    /** Marks a file whose content the block ignores, so that other programs may write to it. */
     private static final String SHARED = "shared";
 
     /** Marks a path that was a package's already when skep found no file there. */
@@ -28,9 +40,12 @@ public record ClaimedFile(String record, String path) {
         return new ClaimedFile("file/" + SettingScript.digest(path), path);
     }
 
-    /** What belongs to another program may be secret, so it stays on the host. A block that is gone cannot say whose it is. */
+    /**
+     * Asks for the content if the plan may show it, and otherwise for the fingerprint. Ignored content is another program's and may
+     * be secret. So may the content of a removed block, which no longer says whether it ignored the content.
+     */
     public void query(SettingScript script, SettingIntent intent, Optional<byte[]> content) {
-        if (intent.keeps(CONTENT) || intent.phase() == Phase.LEAVING || intent.phase() == Phase.APPLY) {
+        if (intent.ignores(CONTENT) || intent.phase() == Phase.PLAN_OF_REMOVAL || intent.phase() == Phase.APPLY) {
             query(script, intent);
         } else {
             script.run("say_content", path, content.map(HostFile::fingerprintOf));
@@ -41,7 +56,7 @@ public record ClaimedFile(String record, String path) {
     public void query(SettingScript script, SettingIntent intent) {
         script.run("say_fingerprint", path);
         // A package manager is too slow to ask in every refresh.
-        if (intent.phase() == Phase.LEAVING || intent.phase() == Phase.APPLY) {
+        if (intent.phase() == Phase.PLAN_OF_REMOVAL || intent.phase() == Phase.APPLY) {
             script.run("say_packaged", path, record);
         }
         queryPlace(script);
@@ -51,25 +66,26 @@ public record ClaimedFile(String record, String path) {
         script.run("say_place", path).run("say_former", record, "say_fingerprint");
     }
 
+    /** Returns where the path leads through linked directories. */
     private String place(SettingChange change) {
         return change.facts().first("place", path).orElse(path);
     }
 
     /** A download's checksum stands for its content. */
-    private static boolean isKept(SettingChange change) {
-        return change.keeps(CONTENT) || change.keeps("sha256");
+    private static boolean isIgnored(SettingChange change) {
+        return change.ignores(CONTENT) || change.ignores("sha256");
     }
 
     /** Sets the fields {@code content} and {@code content_base64}. */
     public void observe(SettingObservation seen) {
         UndoRecord notes = seen.facts().record(record);
-        if (seen.intent().phase() == Phase.LEAVING
+        if (seen.intent().phase() == Phase.PLAN_OF_REMOVAL
                 && HostFile.fingerprintOf(seen.facts().file(path)).equals(notes.text(WRITTEN))) {
             // It is what skep wrote, and the source of a secret may be gone.
             return;
-        } else if (!seen.intent().keeps(CONTENT)) {
+        } else if (!seen.intent().ignores(CONTENT)) {
             seen.setContent(
-                    seen.facts().file(path), notes.has(SHARED) || seen.intent().phase() == Phase.LEAVING);
+                    seen.facts().file(path), notes.has(SHARED) || seen.intent().phase() == Phase.PLAN_OF_REMOVAL);
         } else if (notes.has(CLAIMED) && !notes.has(SHARED)) {
             seen.noteUnrecordedSharing();
         }
@@ -101,7 +117,7 @@ public record ClaimedFile(String record, String path) {
     /** Returns false, and refuses the change, if there is something at the path that a file cannot replace. */
     public boolean claim(SettingChange change) {
         Optional<HostFile> file = change.facts().file(path);
-        if (file.filter(found -> !found.isRegular() && !found.isLink()).isPresent()) {
+        if (isNeitherFileNorLink(file)) {
             change.refuse(path + " exists and is not a regular file");
             return false;
         }
@@ -121,7 +137,7 @@ public record ClaimedFile(String record, String path) {
         } else if (hasWritten(notes) && !notes.has(WRITTEN)) {
             notes.put(WRITTEN);
         }
-        if (isKept(change)) {
+        if (isIgnored(change)) {
             notes.put(SHARED);
         } else {
             notes.remove(SHARED);
@@ -129,8 +145,8 @@ public record ClaimedFile(String record, String path) {
         return true;
     }
 
-    /** Records what is to be at the path. Returns whether the host has something else. */
-    public boolean settleOn(SettingChange change, String fingerprint) {
+    /** Notes what is to be at the path. Returns true if the host has something else, so that the caller must put it there. */
+    public boolean noteAndCompare(SettingChange change, String fingerprint) {
         change.record(record).put(WRITTEN, fingerprint);
         return !HostFile.fingerprintOf(change.facts().file(path)).equals(fingerprint);
     }
@@ -141,8 +157,8 @@ public record ClaimedFile(String record, String path) {
             return false;
         }
         Optional<HostFile> file = change.facts().file(path);
-        FileOwner owner = given.unlessKept(change, file);
-        if ((file.isEmpty() || !change.keeps(CONTENT)) && settleOn(change, HostFile.fingerprintOf(content))) {
+        FileOwner owner = given.withoutIgnored(change, file);
+        if ((file.isEmpty() || !change.ignores(CONTENT)) && noteAndCompare(change, HostFile.fingerprintOf(content))) {
             change.write(path, content, owner, defaultMode, validate);
             return true;
         } else if (file.filter(HostFile::isLink).isPresent() && !owner.equals(FileOwner.UNCHANGED)) {
@@ -156,7 +172,7 @@ public record ClaimedFile(String record, String path) {
 
     /** Returns whether the host changes. */
     public boolean link(SettingChange change, String target) {
-        if (!claim(change) || !settleOn(change, HostFile.linkTo(target))) {
+        if (!claim(change) || !noteAndCompare(change, HostFile.linkTo(target))) {
             return false;
         }
         change.guard().touches(path);
@@ -165,15 +181,16 @@ public record ClaimedFile(String record, String path) {
         return true;
     }
 
+    /** Makes sure that nothing is at the path. */
     public void delete(SettingChange change) {
         UndoRecord notes = change.record(record);
         if (!notes.has(EARLIER)
                 && notes.text(WRITTEN).equals(HostFile.NONE)
                 && change.facts().file(path).isPresent()) {
-            // The first file that appears is the one to keep.
+            // The path was empty so far, and a file has appeared. Claiming the path anew saves that file.
             notes.remove(CLAIMED);
         }
-        if (claim(change) && settleOn(change, HostFile.NONE)) {
+        if (claim(change) && noteAndCompare(change, HostFile.NONE)) {
             change.delete(path);
         }
     }
@@ -181,70 +198,107 @@ public record ClaimedFile(String record, String path) {
     /**
      * Puts back what was there, unless the file has become another program's. Returns whether the host may change.
      *
-     * @param first the content in the state, for a record that has no fingerprint
+     * @param storedContent the content in the state, for a record that has no fingerprint
      */
-    public boolean release(SettingChange change, Optional<byte[]> first) {
-        String place = change.record(record)
-                .formerPlace(place(change))
-                .filter(_ -> hasMoved(change))
-                .orElse(path);
-        return new ClaimedFile(record, place).releaseHere(change, first, !place.equals(path));
+    public boolean release(SettingChange change, Optional<byte[]> storedContent) {
+        String claimedPlace = hasMoved(change)
+                ? change.record(record).formerPlace(place(change)).orElseThrow()
+                : path;
+        return new ClaimedFile(record, claimedPlace).releaseHere(change, storedContent, !claimedPlace.equals(path));
     }
 
-    /** A file that has come along with its directory is still the same. */
+    /** Returns whether a linked directory now leads the path to another file than the one that skep claimed. */
     private boolean hasMoved(SettingChange change) {
         UndoRecord notes = change.record(record);
-        return notes.formerPlace(place(change))
-                .filter(former -> change.facts().file(former).isPresent()
-                        || notes.text(WRITTEN).equals(HostFile.NONE)
-                        || !HostFile.fingerprintOf(change.facts().file(path)).equals(notes.text(WRITTEN)))
-                .isPresent();
+        Optional<String> formerPlace = notes.formerPlace(place(change));
+        if (formerPlace.isEmpty()) {
+            return false;
+        }
+        boolean cameAlongWithItsDirectory =
+                change.facts().file(formerPlace.get()).isEmpty()
+                        && !notes.text(WRITTEN).equals(HostFile.NONE)
+                        && isAsWritten(change);
+        return !cameAlongWithItsDirectory;
     }
 
-    private boolean releaseHere(SettingChange change, Optional<byte[]> first, boolean isFormer) {
+    private boolean isAsWritten(SettingChange change) {
+        return HostFile.fingerprintOf(change.facts().file(path))
+                .equals(change.record(record).text(WRITTEN));
+    }
+
+    private boolean releaseHere(SettingChange change, Optional<byte[]> storedContent, boolean isFormerPlace) {
         UndoRecord notes = change.record(record);
-        Optional<HostFile> file = change.facts().file(path);
         if (!notes.has(CLAIMED)) {
             return false;
         }
-        boolean isWritten = HostFile.fingerprintOf(file).equals(notes.text(WRITTEN));
-        boolean isShared =
-                notes.has(SHARED) || isKept(change) || notes.text(WRITTEN).equals(HostFile.NONE);
-        // Empty if the package has put no version of its own beside the file.
-        Optional<String> packaged =
-                change.facts().first("packaged", path).filter(_ -> file.isPresent() && !notes.has(PACKAGED));
-        boolean isPackages = packaged.equals(Optional.of(""));
-        boolean stays = isPackages
-                || (isFormer && file.isEmpty() && !isWritten)
-                || (isShared && !isWritten && (file.isPresent() || !hasWritten(notes)))
-                || file.filter(found -> !found.isRegular() && !found.isLink()).isPresent();
-        if (stays) {
-            change.tell("the file stays, because "
-                    + (isPackages ? "it has become a package's" : "skep did not write its content"));
-            file.filter(HostFile::isRegular).ifPresent(found -> restoreOwner(change, found));
-            if (notes.has(EARLIER) && hasWritten(notes)) {
-                change.tell("the earlier file is kept in " + UndoRecord.STORE + record + ".earlier.*");
-                change.run("spare_file", path, record);
-            }
+        Optional<String> reasonToStay = reasonToStay(change, isFormerPlace);
+        if (reasonToStay.isPresent()) {
+            leaveInPlace(change, reasonToStay.get());
         } else {
-            packaged.ifPresent(version -> notes.putOnHost(EARLIER, "keep_file", version, record));
-            if (notes.has(EARLIER)) {
-                change.tell(
-                        packaged.isPresent()
-                                ? "its package's version takes its place"
-                                : "the earlier file is restored");
-                change.guard().touches(path);
-                change.run("restore_file", path, record);
-            } else if (file.isPresent()) {
-                change.tell("the file is deleted");
-                change.delete(path);
-            }
-            if (file.isPresent() && !isWritten && !isFirstVersion(change, file.get(), first)) {
-                change.lose("any changes made to its content on the host are lost");
-            }
+            restore(change, storedContent);
         }
         Stream.of(CLAIMED, EARLIER, WRITTEN, SHARED, PACKAGED).forEach(notes::remove);
-        return !stays;
+        return reasonToStay.isEmpty();
+    }
+
+    /**
+     * If a package has come to own the path since skep claimed it, returns the package's own version of the file, such as {@code
+     * PATH.dpkg-dist}. The text is empty if the package has put no version beside the file.
+     */
+    private Optional<String> packagesVersion(SettingChange change) {
+        boolean mayBeNewlyPackaged =
+                change.facts().file(path).isPresent() && !change.record(record).has(PACKAGED);
+        return mayBeNewlyPackaged ? change.facts().first("packaged", path) : Optional.empty();
+    }
+
+    private Optional<String> reasonToStay(SettingChange change, boolean isFormerPlace) {
+        if (packagesVersion(change).filter(String::isEmpty).isPresent()) {
+            return Optional.of("it has become a package's");
+        }
+        UndoRecord notes = change.record(record);
+        Optional<HostFile> file = change.facts().file(path);
+        boolean othersMayWrite =
+                notes.has(SHARED) || isIgnored(change) || notes.text(WRITTEN).equals(HostFile.NONE);
+        boolean othersHaveWritten = othersMayWrite && !isAsWritten(change) && (file.isPresent() || !hasWritten(notes));
+        boolean isGoneFromFormerPlace = isFormerPlace && file.isEmpty() && !isAsWritten(change);
+        return othersHaveWritten || isGoneFromFormerPlace || isNeitherFileNorLink(file)
+                ? Optional.of("skep did not write its content")
+                : Optional.empty();
+    }
+
+    private static boolean isNeitherFileNorLink(Optional<HostFile> file) {
+        return file.filter(found -> !found.isRegular() && !found.isLink()).isPresent();
+    }
+
+    private void leaveInPlace(SettingChange change, String reason) {
+        UndoRecord notes = change.record(record);
+        change.describeRemoval("the file stays, because " + reason);
+        change.facts().file(path).filter(HostFile::isRegular).ifPresent(file -> restoreOwner(change, file));
+        if (notes.has(EARLIER) && hasWritten(notes)) {
+            change.describeRemoval("the earlier file is kept in " + UndoRecord.STORE + record + ".earlier.*");
+            change.run("spare_file", path, record);
+        }
+    }
+
+    private void restore(SettingChange change, Optional<byte[]> storedContent) {
+        UndoRecord notes = change.record(record);
+        Optional<HostFile> file = change.facts().file(path);
+        Optional<String> packagesVersion = packagesVersion(change);
+        packagesVersion.ifPresent(version -> notes.putOnHost(EARLIER, "keep_file", version, record));
+        if (notes.has(EARLIER)) {
+            change.describeRemoval(
+                    packagesVersion.isPresent()
+                            ? "its package's version takes its place"
+                            : "the earlier file is restored");
+            change.guard().touches(path);
+            change.run("restore_file", path, record);
+        } else if (file.isPresent()) {
+            change.describeRemoval("the file is deleted");
+            change.delete(path);
+        }
+        if (file.isPresent() && !isAsWritten(change) && !isFirstVersion(change, file.get(), storedContent)) {
+            change.describeLoss("any changes made to its content on the host are lost");
+        }
     }
 
     /** The earlier owner and mode return only with the earlier content, because they may expose any other. */
@@ -254,33 +308,36 @@ public record ClaimedFile(String record, String path) {
                 .filter(HostFile::isRegular)
                 .ifPresent(earlier -> {
                     FileOwner owner = FileOwner.of(earlier.uid(), earlier.gid(), earlier.mode())
-                            .unlessKept(change, Optional.of(file));
+                            .withoutIgnored(change, Optional.of(file));
                     if (!owner.describes(file) && earlier.fingerprint().equals(file.fingerprint())) {
-                        change.tell("it gets its earlier owner and mode");
+                        change.describeRemoval("it gets its earlier owner and mode");
                         owner.set(change, path, earlier.mode());
                     } else if (!owner.describes(file)) {
-                        change.tell("it keeps its present owner and mode, because its content has changed");
+                        change.describeRemoval("it keeps its present owner and mode, because its content has changed");
                     }
                 });
     }
 
     /** Releases the path, and closes a record that holds nothing else. */
-    public void remove(SettingChange change, Optional<byte[]> first) {
+    public void remove(SettingChange change, Optional<byte[]> storedContent) {
         if (!change.record(record).exists()) {
-            change.tell("the file stays");
+            change.describeRemoval("the file stays");
         }
-        release(change, first);
+        release(change, storedContent);
         change.closeWithDirectories(change.record(record), path.substring(0, path.lastIndexOf('/')));
     }
 
-    /** Release 0.3.0 always wrote the file, and recorded no fingerprint. */
+    /** Returns whether skep has ever written the file. Release 0.3.0 always did, and recorded no fingerprint. */
     private static boolean hasWritten(UndoRecord notes) {
         return notes.has(WRITTEN) || !notes.has(SHARED);
     }
 
-    /** The state's content is no proof by itself, because a refresh may have copied it from the host. */
-    private boolean isFirstVersion(SettingChange change, HostFile file, Optional<byte[]> first) {
-        return first.map(HostFile::fingerprintOf).equals(Optional.of(file.fingerprint()))
+    /**
+     * Returns whether the file is unedited, for a record without a fingerprint. A refresh may have copied edited content into the
+     * state, so the file must also be as old as the claim.
+     */
+    private boolean isFirstVersion(SettingChange change, HostFile file, Optional<byte[]> storedContent) {
+        return storedContent.map(HostFile::fingerprintOf).equals(Optional.of(file.fingerprint()))
                 && change.facts()
                         .file(UndoRecord.STORE + record + "/" + CLAIMED)
                         .filter(claimed -> file.modified() <= claimed.modified() + 1)

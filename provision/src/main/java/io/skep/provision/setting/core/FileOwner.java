@@ -98,8 +98,8 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
     }
 
     /** Leaves out what is ignored, which applies only to a new file. */
-    public FileOwner unlessKept(SettingChange change, Optional<HostFile> file) {
-        Predicate<String> applies = field -> file.isEmpty() || !change.keeps(field);
+    public FileOwner withoutIgnored(SettingChange change, Optional<HostFile> file) {
+        Predicate<String> applies = field -> file.isEmpty() || !change.ignores(field);
         return new FileOwner(
                 owner.filter(_ -> applies.test("owner")),
                 group.filter(_ -> applies.test("group")),
@@ -117,7 +117,7 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
                 && bits().stream().allMatch(bits -> bits == file.mode());
     }
 
-    /** Returns the owner, group and mode for the scripts. */
+    /** Returns the owner, group and mode for the scripts. What is not given comes from the existing file, or else is root's. */
     List<String> complete(Optional<HostFile> file, int defaultMode) {
         return List.of(
                 owner.orElse(String.valueOf(file.map(HostFile::uid).orElse(0L))),

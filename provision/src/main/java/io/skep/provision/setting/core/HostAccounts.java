@@ -1,10 +1,10 @@
 package io.skep.provision.setting.core;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The users and groups that a host has reported. */
@@ -22,7 +22,12 @@ public record HostAccounts(SettingFacts facts) {
      *
      * @param name the account's name, or the path of a home
      */
-    public record Former(String name, long uid, long gid) {}
+    public record Former(String name, long uid, long gid) {
+
+        boolean isHome() {
+            return name.startsWith("/");
+        }
+    }
 
     private Stream<String[]> entries(String name, String pattern) {
         return facts.all(name).stream().filter(line -> line.matches(pattern)).map(line -> line.split(":", -1));
@@ -72,33 +77,32 @@ public record HostAccounts(SettingFacts facts) {
                 .toList();
     }
 
-    /** Returns an ID that no user or group has or had, from the end of the range at which {@code useradd} begins. */
+    /** Returns an ID that no user or group has or had. Like {@code useradd}, it counts down for a system account, and else up. */
     public long freeId(boolean system) {
-        Set<Long> used = Stream.of(
-                        users().map(User::uid),
-                        groups().map(Group::gid),
-                        former().flatMap(ids -> Stream.of(ids.uid(), ids.gid())))
-                .flatMap(ids -> ids)
-                .collect(Collectors.toSet());
+        Set<Long> used = new HashSet<>();
+        users().forEach(user -> used.add(user.uid()));
+        groups().forEach(group -> used.add(group.gid()));
+        former().forEach(ids -> used.addAll(List.of(ids.uid(), ids.gid())));
+        long id = system ? limit("SYS_UID_MAX", limit("UID_MIN", 1000) - 1) : nextOrdinaryUid();
+        while (used.contains(id)) {
+            id += system ? -1 : 1;
+        }
+        return id;
+    }
+
+    private long nextOrdinaryUid() {
         long least = limit("UID_MIN", 1000);
         long most = limit("UID_MAX", 60_000);
         // A home may be that of a directory service's user, whose range a local account must not continue.
-        long first = system
-                ? limit("SYS_UID_MAX", least - 1)
-                : Stream.concat(
-                                users().map(User::uid),
-                                former().filter(ids -> !ids.name().startsWith("/"))
-                                        .map(Former::uid))
-                        .filter(id -> id >= least && id < most)
-                        .mapToLong(id -> id + 1)
-                        .max()
-                        .orElse(least);
-        return LongStream.iterate(first, id -> system ? id - 1 : id + 1)
-                .filter(id -> !used.contains(id))
-                .findFirst()
-                .orElseThrow();
+        Stream<Long> retired = former().filter(ids -> !ids.isHome()).map(Former::uid);
+        return Stream.concat(users().map(User::uid), retired)
+                .filter(id -> id >= least && id < most)
+                .mapToLong(id -> id + 1)
+                .max()
+                .orElse(least);
     }
 
+    /** Returns a value of {@code /etc/login.defs}. */
     private long limit(String name, long otherwise) {
         return facts.first("limit", name)
                 .filter(text -> text.matches("\\d{1,10}"))
@@ -106,7 +110,7 @@ public record HostAccounts(SettingFacts facts) {
                 .orElse(otherwise);
     }
 
-    /** Keeps the IDs of an account that goes from any new one of another name. A group has the UID 0. */
+    /** Reserves the IDs of a deleted account, so that no account of another name gets them. For a group, the UID is 0. */
     public void retire(SettingChange change, String name, long uid, long gid) {
         change.run(
                 "put_note",

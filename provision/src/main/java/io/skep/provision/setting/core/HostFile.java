@@ -29,6 +29,13 @@ public record HostFile(
 
     private static final String LINK = "link ";
 
+    // The bits of st_mode that give a file's type, and their values.
+    private static final int TYPE_BITS = 0170000;
+    private static final int REGULAR = 0100000;
+    private static final int DIRECTORY = 0040000;
+    private static final int SYMBOLIC_LINK = 0120000;
+
+    /** Reads the fields that {@code say_file} prints. An owner or group without a name is given by its ID. */
     static HostFile parse(String path, String status, Optional<String> fingerprint, Optional<String> content) {
         String[] fields = status.split("\t", -1);
         return new HostFile(
@@ -62,15 +69,15 @@ public record HostFile(
     }
 
     public boolean isRegular() {
-        return status >> 12 == 8;
+        return (status & TYPE_BITS) == REGULAR;
     }
 
     public boolean isDirectory() {
-        return status >> 12 == 4;
+        return (status & TYPE_BITS) == DIRECTORY;
     }
 
     public boolean isLink() {
-        return status >> 12 == 10;
+        return (status & TYPE_BITS) == SYMBOLIC_LINK;
     }
 
     public int mode() {

@@ -18,14 +18,17 @@ public final class LockoutGuard {
 
     private static final String SSH_UNIT_FILE =
             "/(etc|run|lib|usr/lib)/systemd/system/sshd?\\.(socket|service).*|/etc/(default/ssh|sysconfig/sshd|conf\\.d/sshd|init\\.d/sshd?|ssh/sshd_not_to_be_run)";
+    /** The files that sshd, PAM, sudo or the login shell use when skep logs in. */
     private static final Pattern LOGIN_PATH =
             Pattern.compile("/etc/.*/authorized_keys.*|/etc|/home|/usr|/(etc|run)/nologin|/usr/local/bin/(sudo|sh|env)"
                     + "|/etc/(passwd|shadow|group|nsswitch\\.conf|shells|environment)"
                     + "|/etc/(ssh|sudo|pam|authselect|security|hosts|bash|ld\\.so|crypto-policies).*|(/usr)?/(s?bin|lib).*|"
                     + SSH_UNIT_FILE);
+    /** The files that may lock skep out, but only once a boot has read them. */
     private static final Pattern BOOT_PATH = Pattern.compile(
             "/boot/.*|/etc/(fstab|crypttab|nftables\\.conf|default/grub.*|systemd/system/default\\.target|sysconfig/(network|ip6?tables|nftables).*"
                     + "|(netplan|network|systemd/network|NetworkManager|iptables|ufw|firewalld|wireguard)/.*)");
+    /** The units of SSH, the network, firewalls and directory services. */
     private static final Pattern ACCESS_UNIT = Pattern.compile(
             ".*(ssh|[nN]etwork|tables).*|(dropbear|netfilter|ufw|firewalld|fail2ban|sssd|wg-|tailscale|dhcpcd|wicked|connman).*");
 
@@ -38,21 +41,25 @@ public final class LockoutGuard {
             "wicked.service",
             "connman.service");
 
-    /** Subjects, each with the units of which one must start at boot, if one did before. */
-    private static final List<List<String>> FAMILIES = List.of(
-            List.of("SSH", "ssh.service", "ssh.socket", "sshd.service", "sshd.socket", "dropbear.service"),
-            Stream.concat(Stream.of("the network"), NETWORK_UNITS.stream()).toList());
+    /** Units of which one must start at boot, if one did before the change. */
+    private record Family(String subject, List<String> units) {}
+
+    private static final List<Family> FAMILIES = List.of(
+            new Family("SSH", List.of("ssh.service", "ssh.socket", "sshd.service", "sshd.socket", "dropbear.service")),
+            new Family("the network", NETWORK_UNITS));
 
     private final String login;
 
-    /** The login user's home, and the files that sshd's configuration names, as far as no token stands in them. */
+    /** The login user's home, and the files that sshd's configuration names. A path is cut off before a token such as {@code %h}. */
     private final List<String> loginPaths;
 
     private final Set<String> harmless = new HashSet<>();
     private boolean onTrial;
     private boolean checksBoot;
     private boolean checksSshd;
+    /** How SSH takes on the change: "reload", "restart", or empty if the change does not concern it. */
     private String sshVerb = "";
+
     private Optional<String> readAtBoot = Optional.empty();
 
     LockoutGuard(SettingFacts facts, String login) {
@@ -73,8 +80,8 @@ public final class LockoutGuard {
     /** Returns the other units that could start SSH or the network in a unit's place. */
     public static List<String> alternativesTo(String unit) {
         return FAMILIES.stream()
-                .filter(family -> family.contains(unit))
-                .flatMap(family -> family.stream().skip(1))
+                .filter(family -> family.units().contains(unit))
+                .flatMap(family -> family.units().stream())
                 // Where both names exist, one is an alias.
                 .filter(other -> !other.replace("sshd", "ssh").equals(unit.replace("sshd", "ssh")))
                 .toList();
@@ -93,13 +100,12 @@ public final class LockoutGuard {
         harmless.add(path);
     }
 
+    /** Notes that the change writes or deletes a path. */
     public void touches(String path) {
         if (harmless.contains(path)) {
             return;
         }
-        onTrial |= LOGIN_PATH.matcher(path).matches()
-                || loginPaths.stream()
-                        .anyMatch(other -> (path + "/").startsWith(other + "/") || other.startsWith(path + "/"));
+        onTrial |= LOGIN_PATH.matcher(path).matches() || loginPaths.stream().anyMatch(other -> overlap(path, other));
         if (path.matches("/etc/(systemd/system|rc.\\.d|runlevels)/.*") && isAccessUnit(path)) {
             onTrial = true;
             checksBoot = true;
@@ -115,18 +121,23 @@ public final class LockoutGuard {
         }
     }
 
+    /** Returns whether two paths are the same, or one is below the other. */
+    private static boolean overlap(String path, String other) {
+        return (path + "/").startsWith(other + "/") || other.startsWith(path + "/");
+    }
+
     /** Notes that a unit may start or stop, now or at boot. */
     public void controls(String unit) {
         onTrial |= isAccessUnit(unit);
         checksBoot |= isAccessUnit(unit);
     }
 
-    /** Notes the units that restart after the change. Returns a warning if nothing reads the change during a trial. */
+    /** Notes the units that restart after the change. Returns a warning if only the next boot will show a lockout. */
     Optional<Diagnostic> notifies(List<String> units) {
-        boolean tried = units.stream().anyMatch(LockoutGuard::isAccessUnit);
-        onTrial |= tried;
+        boolean restartsAccess = units.stream().anyMatch(LockoutGuard::isAccessUnit);
+        onTrial |= restartsAccess;
         return readAtBoot
-                .filter(_ -> !tried)
+                .filter(_ -> !restartsAccess)
                 .map(path -> atNextBoot(
                         path + " takes effect at the next boot",
                         "If a unit reads it, name that in \"restart\", so that the change goes on trial."));
@@ -138,18 +149,20 @@ public final class LockoutGuard {
                 .withHint(hint);
     }
 
+    /** Adds the calls that come before the actions. */
     void begin(SettingScript script, Duration trial) {
         if (onTrial) {
             script.run("guard", trial.toSeconds());
         }
         if (checksBoot) {
-            FAMILIES.forEach(family -> script.run("note_boot", family));
+            FAMILIES.forEach(family -> script.run("note_boot", family.subject(), family.units()));
         }
     }
 
+    /** Adds the calls that come after the actions. */
     void end(SettingScript script) {
         if (checksBoot) {
-            FAMILIES.forEach(family -> script.run("check_boot", family));
+            FAMILIES.forEach(family -> script.run("check_boot", family.subject(), family.units()));
         }
         if (checksSshd) {
             script.run("if_changed", "check_sshd");

@@ -19,8 +19,18 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 
 /**
- * The decision on how to apply or remove one setting: the actions for the host, and what the user must know about them. A plan
- * shows the latter. A step decides again from fresh facts, because earlier steps have changed the host.
+ * The decision on how to apply or remove one setting: the actions for the host, and the refusals and warnings for the user. A plan
+ * shows the refusals and warnings. A step decides again from fresh facts, because earlier steps have changed the host.
+ *
+ * <p>A kind fills in the decision. For example, a new {@code file} block for an existing {@code /etc/motd} adds these actions:
+ *
+ * <pre>
+ * put_note file/ID.owner.LINEAGE    this topology manages the file
+ * open_record, keep_file, put_note  the record, with the earlier file
+ * stage_content, install_file       the new content
+ * </pre>
+ *
+ * <p>{@link #command} then adds the trial, if the change needs one, and the block's restarts.
  */
 public final class SettingChange {
 
@@ -38,8 +48,11 @@ public final class SettingChange {
     private final SequencedSet<String> wanted = new LinkedHashSet<>();
     private final SequencedSet<Diagnostic> warnings = new LinkedHashSet<>();
     private final SequencedSet<String> effects = new LinkedHashSet<>();
-    private boolean loses;
-    private boolean acts;
+    private boolean losesContent;
+
+    /** Whether an action changes more than the records. Only then do the block's reloads and restarts follow. */
+    private boolean changesHost;
+
     private boolean skipsDrain;
 
     private SettingChange(
@@ -58,30 +71,41 @@ public final class SettingChange {
         SettingChange change = new SettingChange(address, kind.read(address, spec), controls, facts, intent);
         intent.dropped().forEach(claim -> change.giveUp(kind, claim));
         if (!remove) {
-            change.setting.claims().forEach(claim -> change.own(kind, claim));
-            // The step does not need them, because a later one may bring them.
-            controls.notified().stream()
-                    .filter(unit -> intent.phase() != SettingIntent.Phase.APPLY
-                            && !facts.unit(unit).loaded())
-                    .forEach(unit -> change.missing("unit " + unit));
-            change.setting.apply(change);
-            change.noteSensitivity();
+            change.decideApplying(kind);
         } else if (!change.dropped.isEmpty()) {
             change.setting.remove(change);
         }
-        if (change.acts) {
-            controls.notified().stream()
-                    // One that cannot reload restarts instead.
-                    .filter(unit -> !facts.has("reloads", unit)
-                            || controls.restart().known().stream()
-                                    .map(SettingControls::unit)
-                                    .anyMatch(unit::equals))
-                    .forEach(unit -> change.interrupts(unit, "restart"));
-            change.guard.notifies(controls.notified()).ifPresent(change.warnings::add);
+        if (change.changesHost) {
+            change.warnOfRestarts();
         }
         return change;
     }
 
+    private void decideApplying(SettingKind kind) {
+        setting.claims().forEach(claim -> own(kind, claim));
+        for (String unit : controls.notified()) {
+            // Only the plan reports a missing unit. At apply, a later step may still bring it.
+            if (intent.phase() != SettingIntent.Phase.APPLY && !facts.unit(unit).loaded()) {
+                missing("unit " + unit);
+            }
+        }
+        setting.apply(this);
+        noteSensitivity();
+    }
+
+    private void warnOfRestarts() {
+        List<String> restarted =
+                controls.restart().known().stream().map(SettingControls::unit).toList();
+        for (String unit : controls.notified()) {
+            // A unit that cannot reload restarts instead.
+            if (restarted.contains(unit) || !facts.has("reloads", unit)) {
+                interrupts(unit, "restart");
+            }
+        }
+        guard.notifies(controls.notified()).ifPresent(warnings::add);
+    }
+
+    /** Records this topology as an owner of the claim, and warns of other owners. */
     private void own(SettingKind kind, String claim) {
         UndoRecord record = record(setting.record(claim));
         boolean arriving = intent.arriving().contains(claim);
@@ -93,21 +117,19 @@ public final class SettingChange {
         record.own(intent.owner(), address.block(), arriving);
     }
 
-    /** Another block, or another topology, may come to read the content. */
+    /** Marks the records of sensitive content, so that the plan of another block or topology hides that content too. */
     private void noteSensitivity() {
-        setting.claims().stream()
-                .map(claim -> record(setting.record(claim)))
-                .filter(UndoRecord::exists)
-                .forEach(record -> {
-                    if (intent.sensitive()) {
-                        record.put(UndoRecord.SENSITIVE);
-                    } else if (!keeps(SettingKind.CONTENT)) {
-                        record.remove(UndoRecord.SENSITIVE);
-                    }
-                });
+        for (String claim : setting.claims()) {
+            UndoRecord record = record(setting.record(claim));
+            if (record.exists() && intent.sensitive()) {
+                record.put(UndoRecord.SENSITIVE);
+            } else if (record.exists() && !ignores(SettingKind.CONTENT)) {
+                record.remove(UndoRecord.SENSITIVE);
+            }
+        }
     }
 
-    /** Only the last topology to leave restores what was there. */
+    /** Ends this topology's ownership of a claim. Only the last owner to leave restores what was there. */
     private void giveUp(SettingKind kind, String claim) {
         UndoRecord record = record(setting.record(claim));
         SortedMap<String, String> others = record.others(intent.owner(), false);
@@ -117,7 +139,7 @@ public final class SettingChange {
             return;
         }
         String other = others.firstEntry().getValue();
-        tell((kind.has(SettingKind.Trait.SEVERAL) ? claim : "it") + " stays as it is, because " + other
+        describeRemoval((kind.has(SettingKind.Trait.SEVERAL) ? claim : "it") + " stays as it is, because " + other
                 + " manages it too");
         warnOfOwner(claim + " is not undone, because " + other + " manages it too.", others.firstKey());
     }
@@ -130,7 +152,7 @@ public final class SettingChange {
                         + UndoRecord.forgetCommand(lineage));
     }
 
-    /** Returns whether the record of a related setting is no other topology's, and warns if it is. */
+    /** Warns of each other topology that owns the record of a related setting. Returns true if there is none. */
     public boolean checkAlone(UndoRecord record) {
         SortedMap<String, String> others = record.others(intent.owner(), false);
         others.forEach((lineage, other) -> warnOfOwner(other + " manages the same thing in another way.", lineage));
@@ -149,8 +171,9 @@ public final class SettingChange {
         return guard;
     }
 
-    public boolean keeps(String field) {
-        return intent.keeps(field);
+    /** Returns whether {@code ignore_changes} leaves the field as it is on the host. */
+    public boolean ignores(String field) {
+        return intent.ignores(field);
     }
 
     /** Returns the claims to undo, which no block of any topology has any more. */
@@ -158,6 +181,7 @@ public final class SettingChange {
         return dropped;
     }
 
+    /** Returns a record whose edits become actions of this change. */
     public UndoRecord record(String name) {
         return records.computeIfAbsent(name, _ -> new UndoRecord(name, facts, actions));
     }
@@ -169,7 +193,7 @@ public final class SettingChange {
 
     /** Adds a call of a shell function that changes the host, and notes how to undo that. */
     public void run(String function, Object... arguments) {
-        acts = true;
+        changesHost = true;
         actions.run(function, arguments);
     }
 
@@ -270,14 +294,14 @@ public final class SettingChange {
     }
 
     /** Says what a removal does, for the plan's {@code on_removal}. */
-    public void tell(String effect) {
+    public void describeRemoval(String effect) {
         effects.add(effect);
     }
 
     /** Says what a removal deletes that skep did not write. */
-    public void lose(String effect) {
-        loses = true;
-        tell(effect);
+    public void describeLoss(String effect) {
+        losesContent = true;
+        describeRemoval(effect);
     }
 
     public List<String> refusals() {
@@ -306,13 +330,13 @@ public final class SettingChange {
     }
 
     public boolean losesContent() {
-        return loses;
+        return losesContent;
     }
 
     /**
      * Returns the transaction, unless there is nothing to do.
      *
-     * @param markers what a change leaves for a later step to do
+     * @param markers what a later step must do if the host changes: restart the engine, or reboot
      */
     public Optional<Command> command(SettingKind kind, List<String> markers, Duration trial) {
         if (actions.calls().isEmpty()) {
@@ -323,7 +347,7 @@ public final class SettingChange {
         guard.begin(all, trial);
         all.calls().addAll(actions.calls());
         guard.end(all);
-        if (acts) {
+        if (changesHost) {
             controls.reload()
                     .known()
                     .forEach(unit -> all.run("if_changed", "refresh_unit", "reload", SettingControls.unit(unit)));

@@ -97,7 +97,7 @@ public record SettingControls(
         return Address.parse(host);
     }
 
-    /** Returns the units that the change itself reloads or restarts. */
+    /** Returns the units that the change itself reloads or restarts. A later step restarts the engine's, after a drain. */
     public List<String> notified() {
         return Stream.concat(reload.known().stream(), restart.known().stream())
                 .filter(name -> !isEngineUnit(name))

@@ -8,8 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a host printed for one setting: the values of each name, and any other lines. A value that concerns a path or a name starts
- * with that key and a tab.
+ * What a host printed for one setting. The line {@code =init systemd} is a fact with the name {@code init}. A fact about a path or a
+ * unit has that key and a tab before its value, as in {@code =fingerprint /etc/motd<tab>none}.
+ *
+ * @param status the exit status of the setting's calls
+ * @param values the values of each name
+ * @param output the other lines, which are for the user
  */
 public record SettingFacts(int status, Map<String, List<String>> values, List<String> output) {
 
@@ -18,8 +22,9 @@ public record SettingFacts(int status, Map<String, List<String>> values, List<St
     /**
      * The state of a unit.
      *
+     * @param boots whether it starts at boot
      * @param fixed whether it cannot be enabled
-     * @param brief whether it ends by design
+     * @param brief whether it ends by design, as a oneshot service does
      */
     public record Unit(boolean loaded, boolean active, boolean boots, boolean masked, boolean fixed, boolean brief) {}
 
@@ -93,10 +98,12 @@ public record SettingFacts(int status, Map<String, List<String>> values, List<St
     }
 
     public Unit unit(String name) {
-        List<Boolean> flags = Stream.of(
-                        first("unit", name).orElse("- - - - - -").split(" ", -1))
-                .map(Boolean::valueOf)
-                .toList();
+        Optional<String> state = first("unit", name);
+        if (state.isEmpty()) {
+            return new Unit(false, false, false, false, false, false);
+        }
+        List<Boolean> flags =
+                Stream.of(state.get().split(" ", -1)).map(Boolean::valueOf).toList();
         return new Unit(flags.get(0), flags.get(1), flags.get(2), flags.get(3), flags.get(4), flags.get(5));
     }
 

@@ -10,16 +10,18 @@ import java.util.Optional;
 /**
  * What a decision depends on besides the block and the host.
  *
- * @param kept the fields that {@code ignore_changes} leaves as they are on the host, with a parameter as {@code values.KEY}
+ * @param ignored the fields that {@code ignore_changes} leaves as they are on the host, with a parameter as {@code values.KEY}
  * @param dropped the claims that no block of the topology has on this host any more
- * @param arriving the claims that are new to the topology, although the host has a record of format 1, which names no owner
+ * @param arriving the claims that are new to this topology, but already have a record of format 1. Such a record names no owner, so
+ *     another topology must have written it.
  * @param differs the fields that the plan shows as changing; empty for a create, and in a saved plan of an earlier release
  * @param sensitive whether the content is sensitive
  * @param login the account that skep logs in with
+ * @param owner the topology that has the block
  */
 public record SettingIntent(
         Phase phase,
-        List<String> kept,
+        List<String> ignored,
         List<String> dropped,
         List<String> arriving,
         Optional<List<String>> differs,
@@ -28,9 +30,10 @@ public record SettingIntent(
         Ownership owner) {
 
     public enum Phase {
+        /** A plan in which the topology keeps the setting, or may keep it. */
         PLAN,
         /** A plan in which the topology is known to remove the setting. */
-        LEAVING,
+        PLAN_OF_REMOVAL,
         REFRESH_ONLY,
         APPLY
     }
@@ -44,14 +47,14 @@ public record SettingIntent(
     }
 
     public SettingIntent withClaims(List<String> leaving, List<String> coming) {
-        return new SettingIntent(phase, kept, leaving, coming, differs, sensitive, login, owner);
+        return new SettingIntent(phase, ignored, leaving, coming, differs, sensitive, login, owner);
     }
 
     public SettingIntent withSensitive(boolean other) {
-        return new SettingIntent(phase, kept, dropped, arriving, differs, other, login, owner);
+        return new SettingIntent(phase, ignored, dropped, arriving, differs, other, login, owner);
     }
 
-    public boolean keeps(String field) {
-        return kept.contains(field);
+    public boolean ignores(String field) {
+        return ignored.contains(field);
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * @param reader gives a spec its class
  * @param normalizer gives one spelling to values that mean the same
  * @param controls the fields that say how to make a change, so that changing one changes no host
- * @param quiet the differences that concern only the next boot or the package manager's books, and so restart nothing
+ * @param quiet the differences that restart nothing, because they concern only the next boot or a package manager's marks
  */
 public record SettingKind(
         String keyword,
@@ -37,6 +37,7 @@ public record SettingKind(
         REPORTS_EFFECT,
         /** A change can take minutes. Its actions are then in an argument list, so they must hold no secret. */
         DETACHED,
+        /** Comes after the host's engine, unless the block sets {@code before_engine}. */
         AFTER_ENGINE,
         /** Would reach beyond a lab host, which shares this machine's kernel and network. */
         NOT_REHEARSED,

@@ -35,7 +35,7 @@ public final class SettingObservation {
 
     private final SettingKind kind;
     private final RefreshTarget target;
-    private final List<Entries> read;
+    private final List<Entries> queried;
     private final SettingFacts facts;
     private final SettingIntent intent;
     private final List<Diagnostic> warnings = new ArrayList<>();
@@ -43,12 +43,12 @@ public final class SettingObservation {
     private Entries changes = Entries.NONE;
     private boolean unrecordedSharing;
 
-    /** Takes the specs that the facts are about as {@code read}, with the stored one first. */
+    /** Takes the specs that the host was asked about, with the stored one first. */
     public SettingObservation(
-            SettingKind kind, RefreshTarget target, List<Entries> read, SettingFacts facts, SettingIntent intent) {
+            SettingKind kind, RefreshTarget target, List<Entries> queried, SettingFacts facts, SettingIntent intent) {
         this.kind = kind;
         this.target = target;
-        this.read = read;
+        this.queried = queried;
         this.facts = facts;
         this.intent = intent;
         SortedMap<String, Value> known = new TreeMap<>(target.spec().entries());
@@ -86,9 +86,9 @@ public final class SettingObservation {
         return intent;
     }
 
-    /** Returns the observed setting, and then the desired one unless that is about something else. */
+    /** Returns the stored form of the setting and then the desired form, as far as each exists and has the same subject. */
     public <T extends Setting> List<T> settings(Class<T> type) {
-        List<T> forms = read.stream()
+        List<T> forms = queried.stream()
                 .flatMap(spec -> form(Optional.of(spec), type).stream())
                 .toList();
         return forms.stream()
@@ -102,7 +102,7 @@ public final class SettingObservation {
 
     /** Returns the desired setting, if the facts are about it too. */
     public <T extends Setting> Optional<T> desired(Class<T> type) {
-        return form(target.desired().filter(read::contains), type);
+        return form(target.desired().filter(queried::contains), type);
     }
 
     private <T> Optional<T> form(Optional<Entries> spec, Class<T> type) {
@@ -117,19 +117,21 @@ public final class SettingObservation {
         return OpaqueValues.containsUnknown(value) ? Values.text("(known after apply)") : value;
     }
 
-    /** Sets a field if it is managed, in the spelling of the first spec that describes the host. */
+    /**
+     * Sets a field that the stored or the desired spec has. If one of them describes the host, its spelling is used instead of the
+     * observed value: {@code mode = "644"} stays, although the host says 0644.
+     */
     public void set(String field, Value observed, Predicate<Entries> describesHost) {
-        List<Entries> managing =
+        List<Entries> withField =
                 specs().filter(spec -> spec.entries().containsKey(field)).toList();
-        if (!managing.isEmpty()) {
-            values = values.with(
-                    field,
-                    managing.stream()
-                            .filter(spec -> !OpaqueValues.containsUnknown(spec.get(field)) && describesHost.test(spec))
-                            .findFirst()
-                            .map(spec -> Values.revealed(spec.get(field)))
-                            .orElse(observed));
+        if (withField.isEmpty()) {
+            return;
         }
+        Optional<Value> spelling = withField.stream()
+                .filter(spec -> !OpaqueValues.containsUnknown(spec.get(field)) && describesHost.test(spec))
+                .findFirst()
+                .map(spec -> Values.revealed(spec.get(field)));
+        values = values.with(field, spelling.orElse(observed));
     }
 
     public void set(String field, Value observed) {
@@ -196,37 +198,48 @@ public final class SettingObservation {
         }
     }
 
-    /** Returns a file's content as the field would give it, or else a description. */
+    /**
+     * Returns a file's content as the field would give it, or else a description.
+     *
+     * @param isForeign whether content that no spec has must not be shown
+     */
     public Value content(Optional<HostFile> file, String field, boolean isForeign) {
-        Optional<byte[]> known = specs().flatMap(
-                        spec -> Stream.of(CONTENT, CONTENT_BASE64).flatMap(each -> bytes(spec, each).stream()))
-                .filter(bytes -> HostFile.fingerprintOf(bytes).equals(HostFile.fingerprintOf(file)))
-                .findFirst();
-        if (known.isEmpty() && isForeign && file.filter(HostFile::isRegular).isPresent()) {
+        Optional<byte[]> inSpec = contentInSpecs(HostFile.fingerprintOf(file));
+        if (inSpec.isEmpty() && isForeign && file.filter(HostFile::isRegular).isPresent()) {
             return Values.text("(content that skep did not write)");
         }
-        return Values.text(known.or(() -> file.flatMap(HostFile::content))
-                .map(bytes -> {
-                    if (field.equals(CONTENT_BASE64)) {
-                        return Base64.getEncoder().encodeToString(bytes);
-                    }
-                    String text = new String(bytes, UTF_8);
-                    return Arrays.equals(bytes, text.getBytes(UTF_8))
-                            ? text
-                            : "(" + bytes.length + " bytes that are not UTF-8)";
-                })
-                .orElseGet(() -> file.map(HostFile::describe).orElse("(no file)")));
+        return Values.text(inSpec.or(() -> file.flatMap(HostFile::content))
+                .map(bytes -> spell(bytes, field))
+                .or(() -> file.map(HostFile::describe))
+                .orElse("(no file)"));
     }
 
-    /** What the host has is sensitive if any content is or was, also that of another block which wrote there. */
+    /** A host does not send content that skep has already, so only its fingerprint is among the facts. */
+    private Optional<byte[]> contentInSpecs(String fingerprint) {
+        return specs().flatMap(
+                        spec -> Stream.concat(bytes(spec, CONTENT).stream(), bytes(spec, CONTENT_BASE64).stream()))
+                .filter(bytes -> HostFile.fingerprintOf(bytes).equals(fingerprint))
+                .findFirst();
+    }
+
+    private static String spell(byte[] content, String field) {
+        if (field.equals(CONTENT_BASE64)) {
+            return Base64.getEncoder().encodeToString(content);
+        }
+        String text = new String(content, UTF_8);
+        return Arrays.equals(content, text.getBytes(UTF_8))
+                ? text
+                : "(" + content.length + " bytes that are not UTF-8)";
+    }
+
+    /** Marks the host's content as sensitive if this block's content is, or if another block may have left a secret there. */
     public Value hide(Value content) {
-        boolean isOthers = (intent.sensitive()
-                        || facts.all("note").stream().anyMatch(note -> note.endsWith("\t" + UndoRecord.SENSITIVE)))
-                && specs().noneMatch(
-                                spec -> content.equals(spec.get(CONTENT)) || content.equals(spec.get(CONTENT_BASE64)));
-        return content instanceof Value.Text && (isOthers || specs().anyMatch(SettingObservation::isSensitive))
-                ? new Value.Secret(content, OBSERVED)
-                : content;
+        boolean pathHasHeldSecret = intent.sensitive()
+                || facts.all("note").stream().anyMatch(note -> note.endsWith("\t" + UndoRecord.SENSITIVE));
+        boolean isOwnContent =
+                specs().anyMatch(spec -> content.equals(spec.get(CONTENT)) || content.equals(spec.get(CONTENT_BASE64)));
+        boolean mayBeSecret = (pathHasHeldSecret && !isOwnContent) || specs().anyMatch(SettingObservation::isSensitive);
+        return content instanceof Value.Text && mayBeSecret ? new Value.Secret(content, OBSERVED) : content;
     }
 
     /** Release 0.3.0 copied ignored content into the state, so only what the topology has is safe to show. */

@@ -24,12 +24,14 @@ public final class SettingScript {
     public static final String MARKER = "skep-settings";
 
     /** Stands for a line break inside single quotes, so that each call is one line. */
-    private static final String BREAK = "'\"$nl\"'";
+    private static final String LINE_BREAK = "'\"$nl\"'";
 
-    private static final String START = "( # call\n";
-    private static final String FINISH = ") 2>&1\nstatus=$?\nprintf '\\n" + SettingFacts.END + "%s\\n' $status\n";
-    private static final Duration USUAL = Duration.ofMinutes(5);
-    private static final Duration LONG = Duration.ofMinutes(40);
+    /** Each setting's calls run in a subshell, so that a failure ends only those. Their exit status follows their output. */
+    private static final String CALLS_START = "( # call\n";
+
+    private static final String CALLS_END = ") 2>&1\nstatus=$?\nprintf '\\n" + SettingFacts.END + "%s\\n' $status\n";
+    private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(40);
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
 
     private final List<List<String>> calls = new ArrayList<>();
@@ -116,29 +118,31 @@ public final class SettingScript {
     public static Command read(List<Query> queries) {
         StringBuilder text = new StringBuilder(core("facts"));
         queries.stream().map(Query::functions).distinct().forEach(text::append);
-        queries.forEach(query -> text.append(START + "set -e\n" + format(query.calls()) + FINISH));
+        queries.forEach(query -> text.append(CALLS_START + "set -e\n" + format(query.calls()) + CALLS_END));
         return withInput(Command.readOnly("sh", "-s", MARKER), text.toString())
-                .withTimeout(queries.stream().map(Query::extraTime).reduce(USUAL, Duration::plus));
+                .withTimeout(queries.stream().map(Query::extraTime).reduce(USUAL_TIMEOUT, Duration::plus));
     }
 
     /** Returns a command that first waits for any change that a killed run has left running, or on trial. */
     public static Command settleAndRead(Query query) {
-        String text = core("facts") + core("transaction") + query.functions() + START + "settle\nset -e\n"
-                + format(query.calls()) + FINISH;
-        return withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(LONG);
+        String text = core("facts") + core("transaction") + query.functions() + CALLS_START + "settle\nset -e\n"
+                + format(query.calls()) + CALLS_END;
+        return withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(LONG_TIMEOUT);
     }
 
     /** Returns the command that makes a change. Unless it is to run detached, the actions are in its input. */
     static Command change(
             Setting setting, String subject, String revision, List<List<String>> actions, boolean detached) {
         String library = core("facts") + core("transaction") + core("files") + core("units") + setting.script();
-        String text = "library=" + Command.singleQuote(library) + "\neval \"$library\"\n" + START + "actions() {\n"
+        String text = "library=" + Command.singleQuote(library) + "\neval \"$library\"\n" + CALLS_START
+                + "actions() {\n"
                 + format(actions) + "}\nchange " + Command.singleQuote(subject) + " " + Command.singleQuote(revision)
-                + "\n" + FINISH + "exit $status\n";
+                + "\n" + CALLS_END + "exit $status\n";
         return detached
                 ? Command.mutating("sh", "-c", "{\n" + text + "} < /dev/null\n", MARKER)
-                        .withTimeout(LONG)
-                : withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(USUAL.plus(setting.extraTime()));
+                        .withTimeout(LONG_TIMEOUT)
+                : withInput(Command.mutating("sh", "-s", MARKER), text)
+                        .withTimeout(USUAL_TIMEOUT.plus(setting.extraTime()));
     }
 
     /** The braces make the shell read everything before it runs anything, in case the input is cut short. */
@@ -154,12 +158,12 @@ public final class SettingScript {
     private static String format(List<List<String>> calls) {
         return calls.stream()
                 .map(call -> call.stream()
-                        .map(word -> Command.singleQuote(word).replace("\n", BREAK))
+                        .map(word -> Command.singleQuote(word).replace("\n", LINE_BREAK))
                         .collect(Collectors.joining(" ", "", "\n")))
                 .collect(Collectors.joining());
     }
 
-    /** Returns the calls for each setting in one of this class's commands. */
+    /** Returns the calls in one of this class's commands, for a simulated host: a list for each setting, of each call's words. */
     public static List<List<List<String>>> parse(Command command) {
         String script = command.input()
                 .map(bytes -> new String(bytes, UTF_8))
@@ -173,9 +177,9 @@ public final class SettingScript {
                 .toList();
     }
 
-    /** NUL stands for a quote meanwhile, because no argument can hold one. */
+    /** Undoes {@link #format} for one call. An escaped quote becomes NUL while the line is split, because no argument can hold NUL. */
     private static List<String> words(String line) {
-        String plain = line.replace("'\\''", "\0").replace(BREAK, "\n");
+        String plain = line.replace("'\\''", "\0").replace(LINE_BREAK, "\n");
         String[] parts = plain.split("'", -1);
         return IntStream.range(0, parts.length / 2)
                 .mapToObj(index -> parts[2 * index + 1].replace('\0', '\''))

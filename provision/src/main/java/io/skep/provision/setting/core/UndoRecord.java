@@ -9,8 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a host remembers about one thing that skep has touched: a directory of notes, which say how to put it back. Beside it, one
- * file for each topology that manages the thing names that topology and its block. An edit adds the action that makes it.
+ * What a host remembers about one claim: a directory of notes, which say how to undo it. Beside the directory, one file for each
+ * owning topology names that topology and its block. For a file, a host has these below {@link #STORE}:
+ *
+ * <pre>
+ * file/ID/format, file/ID/claimed, file/ID/earlier, file/ID/written
+ * file/ID.owner.LINEAGE
+ * </pre>
+ *
+ * <p>An instance starts from the host's facts. Each edit changes the instance, and adds the action that does the same on the host.
  *
  * <p>Format 1, of release 0.3.0, has no owners. Format 2 has the note {@code format}, and otherwise only adds notes.
  */
@@ -108,12 +115,13 @@ public final class UndoRecord {
         actions.run(function, arguments);
     }
 
-    /** Returns a list that each topology keeps for itself. Format 1 has one for all, which is that of the first. */
+    /** Returns this topology's copy of a note. Format 1 has one copy, which belongs to the topology that wrote the record. */
     public List<String> ownLines(String note, SettingIntent intent) {
         String own = note + "." + intent.owner().lineage();
         return lines(has(own) || !intent.arriving().isEmpty() ? own : note);
     }
 
+    /** Writes this topology's copy of a note, which replaces its copy of format 1. */
     public void putOwn(String note, SettingIntent intent, List<String> lines) {
         String own = note + "." + intent.owner().lineage();
         if (!has(own) && intent.arriving().isEmpty()) {
@@ -122,11 +130,12 @@ public final class UndoRecord {
         put(own, lines);
     }
 
-    /** Returns the file that skep changed, if a link has come to lead its path to another. */
+    /** Returns where the path led when skep changed the file, if a link leads it elsewhere now. */
     public Optional<String> formerPlace(String now) {
         return Optional.of(text(PLACE)).filter(place -> !place.isEmpty() && !place.equals(now));
     }
 
+    /** Notes where the path leads, if that is through a link. */
     public void notePlace(String path, String now) {
         if (now.equals(path)) {
             remove(PLACE);
@@ -157,6 +166,7 @@ public final class UndoRecord {
         }
     }
 
+    /** Deletes the record with all its notes. */
     public void close() {
         if (exists) {
             exists = false;
@@ -184,17 +194,22 @@ public final class UndoRecord {
         others.remove(topology.lineage());
         if (arriving && isAnonymous()) {
             others.put(UNKNOWN, "");
-        } else if (!arriving && !isOwnedBy(topology)) {
+        } else if (isUnknownOwner(topology, arriving)) {
             others.remove(UNKNOWN);
         }
         others.replaceAll((lineage, text) -> lineage.equals(UNKNOWN) ? "another topology" : text);
         return others;
     }
 
+    /** A topology that has had the claim all along, but is not listed, is the one that wrote the record of format 1. */
+    private boolean isUnknownOwner(Ownership topology, boolean arriving) {
+        return !arriving && !isOwnedBy(topology);
+    }
+
     void own(Ownership topology, Address block, boolean arriving) {
         if (arriving && isAnonymous()) {
             setOwner(UNKNOWN, "");
-        } else if (!arriving && !isOwnedBy(topology)) {
+        } else if (isUnknownOwner(topology, arriving)) {
             dropOwner(UNKNOWN);
         }
         setOwner(topology.lineage(), block + " of the topology " + topology.topology());

@@ -1,7 +1,7 @@
 package io.skep.provision.setting.kind;
 
+import static io.skep.provision.setting.kind.PackageSetting.reportedAs;
 import static io.skep.provision.setting.kind.PackageSetting.runFor;
-import static io.skep.provision.setting.kind.PackageSetting.with;
 
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Values;
@@ -14,6 +14,7 @@ import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.warning.SettingWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ record AbsentPackages(List<String> names) implements Setting {
             "wicked-service", "wicked.service",
             "connman", "connman.service");
 
-    private static final String OF_BOOT =
+    private static final String NEEDED_AT_BOOT =
             "(netplan|dhcpcd|grub|shim|linux-image|kernel|systemd|initramfs|dracut|cloud-init).*|(isc-)?dhcp-client|udev|lvm2|mdadm";
 
     @Override
@@ -91,7 +92,7 @@ record AbsentPackages(List<String> names) implements Setting {
 
     @Override
     public boolean observe(SettingObservation seen) {
-        List<String> installed = with(
+        List<String> installed = reportedAs(
                 seen.facts(), "installed", seen.settings(AbsentPackages.class).getLast().names);
         seen.setFound(installed.isEmpty() ? Optional.empty() : Optional.of(Values.texts(installed)));
         return true;
@@ -100,9 +101,9 @@ record AbsentPackages(List<String> names) implements Setting {
     @Override
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
-        List<String> installed = with(facts, "installed", names);
-        // A hold of skep's own goes with its block, which this plan must remove.
-        with(facts, "held", installed).stream()
+        List<String> installed = reportedAs(facts, "installed", names);
+        // skep's own hold is no obstacle, because this plan must also remove the block that set it.
+        reportedAs(facts, "held", installed).stream()
                 .filter(name ->
                         !change.record(record(name + PackageSetting.HOLD)).exists())
                 .forEach(name -> change.refuse(name + " is held"));
@@ -114,16 +115,16 @@ record AbsentPackages(List<String> names) implements Setting {
                     "the step fails as long as it would change other packages: " + Wording.list(dependents, 8) + ".",
                     "Add those that may go to \"names\", and install a replacement with another block first.");
         }
-        runFor(
-                change,
-                Stream.concat(
-                                installed.stream().map(name -> record(name + ABSENT)),
-                                with(facts, "automatic", installed).stream().map(this::automaticRecord))
-                        .toList(),
-                "keep_records");
-        runFor(change, with(facts, "automatic", installed), "undo", "mark_packages", "auto");
+        List<String> automatic = reportedAs(facts, "automatic", installed);
+        List<String> records = new ArrayList<>();
+        installed.forEach(name -> records.add(record(name + ABSENT)));
+        automatic.forEach(name -> records.add(automaticRecord(name)));
+        runFor(change, records, "keep_records");
+        // A revert runs these two backward: it installs the packages again, and then marks them.
+        runFor(change, automatic, "undo", "mark_packages", "auto");
         runFor(change, installed, "undo", "reinstall");
         runFor(change, installed, "remove_packages");
+        // The names that the block has dropped are installed again.
         remove(change);
     }
 
@@ -133,7 +134,10 @@ record AbsentPackages(List<String> names) implements Setting {
         }
     }
 
-    /** Puts an uninstallation on trial. That passes without what only a boot needs, because the host keeps its addresses and kernel. */
+    /**
+     * Puts an uninstallation on trial. A trial does not notice a package that only a boot needs, because a running host keeps its
+     * addresses and its kernel. Such a package gets a refusal or a warning.
+     */
     static void guardAccess(SettingChange change, List<String> installed) {
         if (!installed.isEmpty()) {
             change.guard().requireTrial();
@@ -150,7 +154,7 @@ record AbsentPackages(List<String> names) implements Setting {
                     + " starts the network at boot. Enable another unit for that, and apply that first");
         }
         installed.stream()
-                .filter(name -> NETWORK.containsKey(name) || name.matches(OF_BOOT))
+                .filter(name -> NETWORK.containsKey(name) || name.matches(NEEDED_AT_BOOT))
                 .forEach(name -> change.warn(LockoutGuard.atNextBoot(
                         "the host may miss " + name + " at the next boot",
                         "Add reboot = true, and try one host first with -target.")));
@@ -163,7 +167,7 @@ record AbsentPackages(List<String> names) implements Setting {
                 .filter(name -> change.record(record(name + ABSENT)).exists()
                         && !change.facts().all("installed").contains(name))
                 .toList();
-        returning.forEach(name -> change.tell(name + " is installed again"));
+        returning.forEach(name -> change.describeRemoval(name + " is installed again"));
         runFor(change, returning, "install_packages");
         runFor(
                 change,

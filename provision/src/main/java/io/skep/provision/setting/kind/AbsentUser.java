@@ -17,7 +17,9 @@ import java.util.Optional;
 /** An account that must not exist. Its record keeps the account's entries and memberships. Its home and its group stay. */
 record AbsentUser(Optional<String> name) implements Setting {
 
+    /** The note with the UID, which exists once the account is saved. */
     private static final String SAVED = "uid";
+
     private static final String GROUPS = "groups";
 
     /** After a crash, tells an account that is half restored from one that others have created again. */
@@ -88,6 +90,7 @@ record AbsentUser(Optional<String> name) implements Setting {
             accounts.retire(change, user(), account.uid(), account.gid());
             change.run("delete_user", user());
             record.remove(RETURNING);
+            // Deleting the user may have taken its group along.
             accounts.group(user()).ifPresent(group -> change.run("add_group", user(), group.gid()));
         });
     }
@@ -101,14 +104,15 @@ record AbsentUser(Optional<String> name) implements Setting {
         } else if (record.has(SAVED) && accounts.user(user()).isEmpty()) {
             accounts.user(Long.parseLong(record.text(SAVED)))
                     .ifPresentOrElse(
-                            other -> change.tell("the account stays away, because " + other.name() + " has its UID"),
+                            other -> change.describeRemoval(
+                                    "the account stays away, because " + other.name() + " has its UID"),
                             () -> restore(change, accounts));
         }
         record.close();
     }
 
     private void restore(SettingChange change, HostAccounts accounts) {
-        change.tell("the account is restored, with its password and groups");
+        change.describeRemoval("the account is restored, with its password and groups");
         change.warn(
                 SettingWarnings.REMOVED_USER_HAS_ACCESS,
                 user() + " can log in again once the block is gone.",

@@ -12,22 +12,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The SSH keys of one account. The user's record lists the lines that the block named, those that skep added, and those that it
- * took away because they gave one of these keys other options.
+ * The SSH keys of one account.
+ *
+ * <p>For example, the file has {@code KEY-A} and {@code KEY-B}, and the block lists {@code restrict KEY-A} and {@code KEY-C}. skep
+ * adds both lines, and takes the unrestricted {@code KEY-A} away. {@code KEY-B} stays, unless skep created the account. Removing the
+ * block deletes the added lines, and brings the replaced one back.
+ *
+ * @param isLinked whether {@code .ssh} or its {@code authorized_keys} is a symbolic link
  */
 record AuthorizedKeys(String home, HostText text, boolean isLinked) {
 
+    /** A line of the file. The groups are its options and its key in Base64. */
     private static final Pattern KEY =
             Pattern.compile("(?s)(?:(.*)\\s)??(?:ssh-|ecdsa-|sk-)\\S+\\s+(AAAA[A-Za-z0-9+/]{20,}=*)(?:\\s.*)?");
+
+    // The notes in the user's record: the lines that the block listed, that skep added, and that skep replaced.
     private static final String NAMED = "keys";
     private static final String ADDED = "added-keys";
     private static final String REPLACED = "replaced-keys";
+
+    /** Marks a file that skep created. */
     private static final String CREATED_FILE = "created-keys";
+
+    private static final int WRITABLE_BY_ALL = 0002;
 
     static AuthorizedKeys of(SettingFacts facts, String user) {
         String home = facts.first("home", user).orElse("/home/" + user);
@@ -68,7 +81,11 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
                 : "";
     }
 
-    /** sshd uses any line that admits a key, so another one with other options defeats a restriction. */
+    private static boolean hasSameKey(String line, List<String> others) {
+        return others.stream().anyMatch(other -> body(other).equals(body(line)));
+    }
+
+    /** Returns whether a line gives one of the keys other options. sshd uses any line that admits a key, so that defeats a restriction. */
     private static boolean isRival(String line, List<String> keys) {
         List<String> same =
                 keys.stream().filter(key -> body(key).equals(body(line))).toList();
@@ -85,14 +102,10 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
             // They may still be at the link's end, of which the plan of their removal must warn.
             return lines(stored);
         }
-        List<String> bodies = desired.stream().map(AuthorizedKeys::body).toList();
+        Predicate<String> isNamed = line -> stored.contains(line) || desired.contains(line);
+        Predicate<String> hasRevokedKey = line -> hasSameKey(line, stored) && !hasSameKey(line, desired);
         return present().stream()
-                .filter(line -> created
-                        || stored.contains(line)
-                        || desired.contains(line)
-                        || isRival(line, desired)
-                        || (!bodies.contains(body(line))
-                                && stored.stream().anyMatch(key -> body(key).equals(body(line)))))
+                .filter(line -> created || isNamed.test(line) || isRival(line, desired) || hasRevokedKey.test(line))
                 .toList();
     }
 
@@ -100,9 +113,13 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
     Optional<String> unusable(SettingFacts facts, long uid) {
         return Stream.of(home + "/.", home + "/.ssh", text.path())
                 .flatMap(path -> facts.file(path).stream())
-                .filter(file -> !file.isLink() && ((file.uid() != uid && file.uid() != 0) || (file.mode() & 02) != 0))
+                .filter(file -> !file.isLink() && (!hasTrustedOwner(file, uid) || (file.mode() & WRITABLE_BY_ALL) != 0))
                 .map(file -> file.path().replaceFirst("/\\.$", ""))
                 .findFirst();
+    }
+
+    private static boolean hasTrustedOwner(HostFile file, long uid) {
+        return file.uid() == uid || file.uid() == 0;
     }
 
     /** Returns the lines that this topology last gave the account, which go when its block no longer has them. */
@@ -131,52 +148,58 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
             }
             return;
         }
-        List<String> bodies = keys.stream().map(AuthorizedKeys::body).toList();
-        List<String> unwanted = observe(named, keys, created).stream()
-                .filter(line -> !keys.contains(line))
-                .toList();
-        List<String> revoked = unwanted.stream()
-                .map(AuthorizedKeys::body)
-                .filter(key -> !bodies.contains(key))
-                .toList();
-        List<String> absent = new ArrayList<>(keys);
-        absent.removeAll(present());
-        // A key that leaves the block is revoked, and does not come back with the block's removal.
-        record.put(
-                REPLACED,
-                Stream.concat(record.lines(REPLACED).stream(), created ? Stream.empty() : unwanted.stream())
-                        .filter(line -> !revoked.contains(body(line))
-                                && !record.lines(ADDED).contains(line))
-                        .distinct()
-                        .toList());
+        List<String> unwanted = new ArrayList<>(observe(named, keys, created));
+        unwanted.removeAll(keys);
+        List<String> lacking = new ArrayList<>(keys);
+        lacking.removeAll(present());
+        noteReplaced(record, keys, unwanted, created);
         record.put(
                 ADDED,
-                Stream.concat(record.lines(ADDED).stream(), absent.stream())
+                Stream.concat(record.lines(ADDED).stream(), lacking.stream())
                         .filter(line -> !unwanted.contains(line))
                         .distinct()
                         .toList());
         record.putOwn(NAMED, change.intent(), keys);
-        List<String> lines = edit(unwanted, absent);
-        absent.forEach(key -> lines.add(HostText.encode(key)));
+        List<String> lines = edit(unwanted, lacking);
+        lacking.forEach(key -> lines.add(HostText.encode(key)));
         if (!lines.equals(text.raw())) {
-            if (change.facts().file(home + "/.ssh").isEmpty()) {
-                change.run("make_directory", home + "/.ssh");
-                FileOwner.of(uid, gid, 0700).set(change, home + "/.ssh", 0700);
-            }
-            FileOwner own = FileOwner.of(uid, gid, 0600);
-            if (text.file().isEmpty()) {
-                // A new home may get one from /etc/skel first.
-                record.put(CREATED_FILE);
-                change.write(text.path(), HostText.join(lines), own, 0600, "");
-            } else {
-                boolean isUsable =
-                        text.file().get().uid() == uid || text.file().get().uid() == 0;
-                text.write(change, lines, isUsable ? FileOwner.UNCHANGED : own, "");
-            }
+            write(change, lines, uid, gid);
         }
     }
 
-    /** Returns the file without some lines. The successors with a line's key take its place, and leave their list. */
+    /** Notes the lines that the block's removal brings back. A key that leaves the block is revoked, and does not come back. */
+    private static void noteReplaced(UndoRecord record, List<String> keys, List<String> unwanted, boolean created) {
+        List<String> revoked =
+                unwanted.stream().filter(line -> !hasSameKey(line, keys)).toList();
+        record.put(
+                REPLACED,
+                Stream.concat(record.lines(REPLACED).stream(), created ? Stream.empty() : unwanted.stream())
+                        .filter(line -> !hasSameKey(line, revoked)
+                                && !record.lines(ADDED).contains(line))
+                        .distinct()
+                        .toList());
+    }
+
+    private void write(SettingChange change, List<String> lines, long uid, long gid) {
+        if (change.facts().file(home + "/.ssh").isEmpty()) {
+            change.run("make_directory", home + "/.ssh");
+            FileOwner.of(uid, gid, 0700).set(change, home + "/.ssh", 0700);
+        }
+        FileOwner own = FileOwner.of(uid, gid, 0600);
+        if (text.file().isEmpty()) {
+            change.record().put(CREATED_FILE);
+            // This does not expect the file to be missing still, because a new home may get one from /etc/skel first.
+            change.write(text.path(), HostText.join(lines), own, 0600, "");
+        } else {
+            text.write(change, lines, hasTrustedOwner(text.file().get(), uid) ? FileOwner.UNCHANGED : own, "");
+        }
+    }
+
+    /**
+     * Returns the file's lines without the unwanted ones. A successor with the same key takes an unwanted line's place.
+     *
+     * @param successors a mutable list, in which only the lines remain that have found no place
+     */
     private List<String> edit(List<String> unwanted, List<String> successors) {
         List<String> lines = new ArrayList<>();
         for (String raw : text.raw()) {
@@ -203,7 +226,7 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
     void restore(SettingChange change) {
         UndoRecord record = change.record();
         if (isLinked && !record.lines(ADDED).isEmpty()) {
-            change.tell("its keys stay, because they are behind a link");
+            change.describeRemoval("its keys stay, because they are behind a link");
         }
         if (isLinked || text.file().isEmpty()) {
             return;
@@ -211,11 +234,9 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         List<String> replaced = new ArrayList<>(record.lines(REPLACED));
         replaced.removeAll(present());
         List<String> lines = edit(record.lines(ADDED), replaced);
-        replaced.stream()
-                .filter(line -> present().stream().anyMatch(key -> body(key).equals(body(line))))
-                .forEach(line -> lines.add(HostText.encode(line)));
+        replaced.stream().filter(line -> hasSameKey(line, present())).forEach(line -> lines.add(HostText.encode(line)));
         if (!record.lines(REPLACED).isEmpty()) {
-            change.tell("its keys get their earlier options back");
+            change.describeRemoval("its keys get their earlier options back");
         }
         if (lines.isEmpty() && record.has(CREATED_FILE) && text.isEditable()) {
             change.delete(text.path());

@@ -99,7 +99,7 @@ record DirectorySetting(Optional<String> path, Optional<String> owner, Optional<
             change.makeParents(directory, ownership());
             change.run("make_directory", directory);
         }
-        ownership().unlessKept(change, found).set(change, directory, 0755);
+        ownership().withoutIgnored(change, found).set(change, directory, 0755);
     }
 
     @Override
@@ -109,15 +109,15 @@ record DirectorySetting(Optional<String> path, Optional<String> owner, Optional<
         List<String> earlier = change.record().lines(EARLIER);
         if (found.isPresent() && earlier.size() == 3) {
             new FileOwner(Optional.of(earlier.get(0)), Optional.of(earlier.get(1)), Optional.of(earlier.get(2)))
-                    .unlessKept(change, found)
+                    .withoutIgnored(change, found)
                     .set(change, directory, 0755);
         }
         if (change.facts().has("created", directory) || change.record().has("directories")) {
-            change.tell("it is deleted only if it is empty");
+            change.describeRemoval("it is deleted only if it is empty");
             change.guard().touches(directory);
             change.run("note_change");
         } else {
-            change.tell("it stays, with its earlier owner and mode");
+            change.describeRemoval("it stays, with its earlier owner and mode");
         }
         change.closeWithDirectories(change.record(), directory);
     }

@@ -95,13 +95,14 @@ record DownloadSetting(
     public void apply(SettingChange change) {
         String there = file().path();
         Optional<HostFile> found = change.facts().file(there);
-        FileOwner wanted = ownership().unlessKept(change, found);
+        FileOwner wanted = ownership().withoutIgnored(change, found);
         String digest = sha256.orElse("").toLowerCase(Locale.ROOT);
         ownership().check(change, there);
         if (!file().claim(change)) {
             return;
         }
-        if ((found.isEmpty() || !change.keeps("sha256")) && file().settleOn(change, HostFile.withDigest(digest))) {
+        if ((found.isEmpty() || !change.ignores("sha256"))
+                && file().noteAndCompare(change, HostFile.withDigest(digest))) {
             if (!change.facts().has("program", "wget")) {
                 change.requireProgram("curl");
             }

@@ -139,6 +139,7 @@ public record FileSetting(
                 "The content is larger than 4 MiB, and the state would hold it for each host. Use a download block.");
         String start = bytes.map(content -> new String(content, 0, Math.min(content.length, 4096), UTF_8))
                 .orElse("");
+        // The kernel reads a script's first line literally, and so do cron and sudo their files.
         boolean isStrict = start.matches("(?s)\uFEFF?#!.*") || path.matches("/etc/(cron|sudoers).*");
         problems.advise(
                 CONTENT,
@@ -150,13 +151,13 @@ public record FileSetting(
                 "The content starts with a byte order mark, with which the host cannot use it. Save it as UTF-8 without one.");
     }
 
-    /** Only a new file gets a private mode by default. */
+    /** Warns if sensitive content goes into a file that everyone can read. Only a new file gets a private mode by default. */
     static void warnIfPublic(SettingChange change, String path, String hint) {
         change.facts()
                 .file(path)
                 .filter(file -> file.isRegular() && (file.mode() & 04) != 0)
                 .filter(_ -> change.intent().sensitive()
-                        && !change.keeps(CONTENT)
+                        && !change.ignores(CONTENT)
                         && !change.facts().isSimulated())
                 .ifPresent(file -> change.warn(
                         SettingWarnings.SECRET_FILE_READABLE,
@@ -214,21 +215,19 @@ public record FileSetting(
         Optional<HostFile> found = seen.facts().file(file().path());
         found.ifPresent(present -> FileOwner.observe(seen, present));
         file().observe(seen);
-        // A replacement compares the old path, but it also overwrites whatever is at the new one.
         seen.desired(FileSetting.class)
-                .filter(next -> !next.path.equals(path) && !seen.intent().keeps(CONTENT))
-                .ifPresent(next -> next.path
-                        .flatMap(seen.facts()::file)
-                        .filter(there ->
-                                !next.bytes().map(HostFile::fingerprintOf).equals(Optional.of(there.fingerprint())))
-                        .ifPresent(there -> {
-                            String field = seen.configured(CONTENT) instanceof Value.Nothing ? CONTENT_BASE64 : CONTENT;
-                            seen.change(
-                                    CONTENT_AT_NEW_PATH,
-                                    seen.hide(seen.content(Optional.of(there), field, false)),
-                                    seen.configured(field));
-                        }));
+                .filter(next -> !next.path.equals(path) && !seen.intent().ignores(CONTENT))
+                .ifPresent(next -> next.showWhatItOverwrites(seen));
         return found.isPresent();
+    }
+
+    /** A replacement compares the file at the old path, but it also overwrites whatever is at the new one. */
+    private void showWhatItOverwrites(SettingObservation seen) {
+        Optional<HostFile> there = path.flatMap(seen.facts()::file);
+        if (there.isPresent() && !bytes().map(HostFile::fingerprintOf).equals(there.map(HostFile::fingerprint))) {
+            String field = seen.configured(CONTENT) instanceof Value.Nothing ? CONTENT_BASE64 : CONTENT;
+            seen.change(CONTENT_AT_NEW_PATH, seen.hide(seen.content(there, field, false)), seen.configured(field));
+        }
     }
 
     @Override
@@ -261,15 +260,17 @@ public record FileSetting(
         return providesPath(path, thing);
     }
 
-    /** Returns whether a file at the path is the thing. */
+    /** Returns whether a file at the path provides a thing: that very path, or the unit that the file defines. */
     static boolean providesPath(Optional<String> path, String thing) {
         String name = thing.substring(thing.indexOf(' ') + 1);
-        return path.filter(own -> own.equals(name)
-                        || (thing.startsWith("unit ")
-                                && own.matches(".*/(systemd/system|init\\.d)/[^/]*")
-                                && UnitSetting.defines(
-                                        SettingControls.unit(own.substring(own.lastIndexOf('/') + 1)), name)))
+        return path.filter(own -> own.equals(name) || (thing.startsWith("unit ") && definesUnit(own, name)))
                 .isPresent();
+    }
+
+    private static boolean definesUnit(String path, String unit) {
+        String fileName = path.substring(path.lastIndexOf('/') + 1);
+        return path.matches(".*/(systemd/system|init\\.d)/[^/]*")
+                && UnitSetting.defines(SettingControls.unit(fileName), unit);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,15 +23,34 @@ record FstabEntry(HostText text, List<Integer> indexes) {
     static final String ENTRY = "entry";
     static final String EARLIER = "fstab";
 
-    /** A record of format 1 has not saved a line whose path ends with a slash, so that line stays the host's. */
+    // The indexes of a line's fields, in fstab and in /proc/mounts.
+    static final int SOURCE_FIELD = 0;
+    static final int POINT_FIELD = 1;
+    private static final int TYPE_FIELD = 2;
+    private static final int OPTIONS_FIELD = 3;
+
+    /** Finds the lines that have the path in the field of that index. */
     static FstabEntry of(SettingFacts facts, int field, String path, String record) {
-        boolean isExact = facts.record(record).isFormatOne();
+        // A record of format 1 has not saved a line whose path ends with a slash, so that line stays the host's.
+        UnaryOperator<String> normalize =
+                facts.record(record).isFormatOne() ? UnaryOperator.identity() : DirectorySetting::withoutTrailingSlash;
         HostText text = HostText.of(facts, PATH);
         return new FstabEntry(
                 text,
                 text.find(line -> !line.strip().startsWith("#")
-                        && (isExact ? field(line, field) : DirectorySetting.withoutTrailingSlash(field(line, field)))
-                                .equals(escape(path))));
+                        && normalize.apply(field(line, field)).equals(escape(path))));
+    }
+
+    static String sourceOf(String line) {
+        return field(line, SOURCE_FIELD);
+    }
+
+    static String typeOf(String line) {
+        return field(line, TYPE_FIELD);
+    }
+
+    static String optionsOf(String line) {
+        return field(line, OPTIONS_FIELD);
     }
 
     static String escape(String text) {
@@ -38,7 +58,7 @@ record FstabEntry(HostText text, List<Integer> indexes) {
     }
 
     /** Returns a line's field by its index, or an empty text. */
-    static String field(String line, int index) {
+    private static String field(String line, int index) {
         String[] fields = line.strip().split("\\s+", -1);
         return index < fields.length ? fields[index] : "";
     }
@@ -61,32 +81,44 @@ record FstabEntry(HostText text, List<Integer> indexes) {
         return !indexes.isEmpty() && lines().equals(record.lines(ENTRY));
     }
 
-    /** What the host's line has already is not sent, because it may hold a password that the block does not. */
+    /** Makes the entry the only line for its path, and notes the earlier lines. */
     void set(SettingChange change, UndoRecord record, String entry) {
         keepEarlier(record);
         if (indexes.isEmpty()) {
             record.put(ENTRY, entry);
             writeRecorded(change, record);
         } else if (!lines().equals(List.of(entry))) {
-            String news = IntStream.range(0, entry.strip().split("\\s+", -1).length)
-                    .mapToObj(index ->
-                            field(entry, index).equals(field(lines().getLast(), index)) ? "#" : field(entry, index))
-                    .collect(Collectors.joining(" "));
-            record.putOnHost(ENTRY, "keep_fields", text.path(), indexes.getLast() + 1, record.path(ENTRY), news);
+            record.putOnHost(
+                    ENTRY, "keep_fields", text.path(), indexes.getLast() + 1, record.path(ENTRY), changedFields(entry));
             writeRecorded(change, record);
         } else if (!isRecorded(record)) {
             text.keep(record, ENTRY, indexes);
         }
     }
 
-    void keepEarlier(UndoRecord record) {
+    /** Returns the entry with {@code #} for each field that the host's line has already. Such a field may hold a password. */
+    private String changedFields(String entry) {
+        String present = lines().getLast();
+        return IntStream.range(0, entry.strip().split("\\s+", -1).length)
+                .mapToObj(index -> field(entry, index).equals(field(present, index)) ? "#" : field(entry, index))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Like {@link #set}, for a disk that this change formats. The host puts the disk's new UUID in place of the entry's source. */
+    void setWithNewUuid(SettingChange change, UndoRecord record, Optional<String> disk, String entry) {
+        keepEarlier(record);
+        record.putOnHost(ENTRY, "note_entry", disk, entry.substring(entry.indexOf(' ') + 1), record.path(ENTRY));
+        writeRecorded(change, record);
+    }
+
+    private void keepEarlier(UndoRecord record) {
         if (!record.has(EARLIER)) {
             text.keep(record, EARLIER, indexes);
         }
     }
 
     /** Puts the record's entry where the first line was, because the order matters for nested mounts. */
-    void writeRecorded(SettingChange change, UndoRecord record) {
+    private void writeRecorded(SettingChange change, UndoRecord record) {
         text.splice(change, indexes, record.path(ENTRY));
     }
 

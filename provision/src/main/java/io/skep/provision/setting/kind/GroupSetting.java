@@ -88,22 +88,25 @@ record GroupSetting(Optional<String> name, Optional<Long> gid, boolean system) i
         Optional<Group> found = accounts.group(group);
         change.record().open();
         if (found.isPresent()) {
-            gid.filter(id -> id != found.get().gid() && !change.keeps("gid"))
+            gid.filter(id -> id != found.get().gid() && !change.ignores("gid"))
                     .ifPresent(_ -> change.refuse(
                             group + " has the GID " + found.get().gid() + ", and skep does not renumber a group"));
             return;
         }
         gid.flatMap(accounts::group)
                 .ifPresent(other -> change.refuse("the GID " + other.gid() + " belongs to " + other.name()));
-        // A group that returns gets its files back.
-        long id = gid.or(() -> accounts.former()
-                        .filter(former -> former.name().equals(group)
-                                && accounts.group(former.gid()).isEmpty())
-                        .map(HostAccounts.Former::gid)
-                        .reduce((_, later) -> later))
-                .orElseGet(() -> accounts.freeId(system));
+        long id = gid.or(() -> formerGid(accounts, group)).orElseGet(() -> accounts.freeId(system));
         change.record().put(CREATED);
         change.run("add_group", group, id);
+    }
+
+    /** Returns the ID that the group had last, if that is free, so that the group gets its files back. */
+    private static Optional<Long> formerGid(HostAccounts accounts, String group) {
+        return accounts.former()
+                .filter(former -> former.name().equals(group)
+                        && accounts.group(former.gid()).isEmpty())
+                .map(HostAccounts.Former::gid)
+                .reduce((_, later) -> later);
     }
 
     @Override
@@ -111,11 +114,11 @@ record GroupSetting(Optional<String> name, Optional<Long> gid, boolean system) i
         HostAccounts accounts = new HostAccounts(change.facts());
         accounts.group(name.orElseThrow()).ifPresent(group -> {
             if (!change.record().has(CREATED)) {
-                change.tell("the group stays");
+                change.describeRemoval("the group stays");
             } else if (group.name().equals(DOCKER)) {
-                change.tell("the group stays, because the engine's socket needs it");
+                change.describeRemoval("the group stays, because the engine's socket needs it");
             } else {
-                change.tell("the group is deleted, unless it still has members");
+                change.describeRemoval("the group is deleted, unless it still has members");
                 if (accounts.usersOf(group, "").isEmpty()) {
                     accounts.retire(change, group.name(), 0, group.gid());
                     change.run("delete_group", group.name());

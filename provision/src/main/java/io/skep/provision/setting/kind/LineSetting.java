@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 /**
  * One line in a file that others own, or the absence of lines. Its record has the digest of the line that skep wrote, and the lines
  * that it took away, each with its place.
+ *
+ * <p>For example, {@code match = "^Port "} and {@code content = "Port 2222"} select the lines {@code Port 22} and {@code Port 23}.
+ * The first becomes {@code Port 2222}, and the second is deleted. Removing the block brings both back.
  */
 record LineSetting(
         Optional<String> path,
@@ -155,11 +158,11 @@ record LineSetting(
         problems.require(field, RegexSize.estimate(pattern) <= 100_000, "\"" + field + "\" is too large.");
         if (!problems.errors().containsKey(field)) {
             try {
-                Predicate<String> finds = finder(pattern);
+                // These lines have nothing in common, so only a pattern for every line matches them all.
+                boolean matchesEverything = Stream.of("", "#", "a b", "\t0=").allMatch(finder(pattern));
                 problems.require(
                         field,
-                        !field.equals("match")
-                                || !Stream.of("", "#", "a b", "\t0=").allMatch(finds),
+                        !(field.equals("match") && matchesEverything),
                         "\"match\" matches every line, so the block would empty the file. Use a file block for that.");
             } catch (PatternSyntaxException e) {
                 problems.require(
@@ -193,19 +196,17 @@ record LineSetting(
         }
     }
 
+    /** Returns the part of the file between {@code after} and {@code before}. It is empty if no line matches {@code after}. */
     private Section section(HostText text) {
         int size = text.raw().size();
-        int start = after.map(pattern -> text.find(finder(pattern)).stream()
-                        .findFirst()
-                        .map(index -> index + 1)
-                        .orElse(size))
-                .orElse(0);
-        return new Section(
-                text,
-                start,
-                before.flatMap(pattern -> new Section(text, start, size)
-                                .find(finder(pattern)).stream().findFirst())
-                        .orElse(size));
+        int start = 0;
+        if (after.isPresent()) {
+            List<Integer> anchors = text.find(finder(after.get()));
+            start = anchors.isEmpty() ? size : anchors.getFirst() + 1;
+        }
+        Section rest = new Section(text, start, size);
+        List<Integer> ends = before.map(pattern -> rest.find(finder(pattern))).orElse(List.of());
+        return ends.isEmpty() ? rest : new Section(text, start, ends.getFirst());
     }
 
     /** Returns the keyword of a line in sshd's main file, unless sshd adds up the lines that have it. */
@@ -221,15 +222,19 @@ record LineSetting(
     private void warnOfOverride(SettingObservation seen, HostText text) {
         List<Integer> includes = text.find(line -> line.matches("(?i)\\s*Include\\s.*sshd_config\\.d/.*"));
         List<Integer> own = selected(text, seen.facts().record(record(subject().orElseThrow())));
-        sshdKeyword()
-                .flatMap(keyword -> seen.facts().first("sshd_setting", keyword))
-                .map(found -> found.split(":", 2))
-                .filter(found -> !includes.isEmpty() && (own.isEmpty() || includes.getFirst() < own.getFirst()))
-                .filter(found -> !sshdWords(found[1]).equalsIgnoreCase(sshdWords(content.orElse(""))))
-                .ifPresent(found -> seen.warn(
-                        SettingWarnings.SSHD_LINE_OVERRIDDEN,
-                        found[0] + " has the same setting, and sshd reads that first.",
-                        "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf."));
+        boolean includesComeFirst = !includes.isEmpty() && (own.isEmpty() || includes.getFirst() < own.getFirst());
+        Optional<String> included =
+                sshdKeyword().flatMap(keyword -> seen.facts().first("sshd_setting", keyword));
+        if (!includesComeFirst || included.isEmpty()) {
+            return;
+        }
+        String[] fileAndLine = included.get().split(":", 2);
+        if (!sshdWords(fileAndLine[1]).equalsIgnoreCase(sshdWords(content.orElse("")))) {
+            seen.warn(
+                    SettingWarnings.SSHD_LINE_OVERRIDDEN,
+                    fileAndLine[0] + " has the same setting, and sshd reads that first.",
+                    "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf.");
+        }
     }
 
     private static String sshdWords(String line) {
@@ -252,7 +257,7 @@ record LineSetting(
         Optional<LineSetting> next = seen.desired(LineSetting.class);
         if (absent) {
             seen.setFound(lines.map(there -> seen.hide(Values.text(there))));
-        } else if (!seen.intent().keeps(CONTENT) && seen.intent().phase() != SettingIntent.Phase.LEAVING) {
+        } else if (!seen.intent().ignores(CONTENT) && seen.intent().phase() != SettingIntent.Phase.PLAN_OF_REMOVAL) {
             // The desired line may be there already, without matching the pattern.
             next.filter(other -> other.subject().equals(subject()) && lines.isPresent())
                     .flatMap(other -> other.found(seen.facts()))
@@ -283,7 +288,7 @@ record LineSetting(
         change.checkAlone(change.record(ClaimedFile.at(text.given()).record()));
         record.notePlace(text.given(), text.path());
         List<Integer> selected = new ArrayList<>(selected(text, record));
-        if (!text.requireEditable(change) || (change.keeps(CONTENT) && !absent && !selected.isEmpty())) {
+        if (!text.requireEditable(change) || (change.ignores(CONTENT) && !absent && !selected.isEmpty())) {
             return;
         } else if (text.file().isEmpty() && !absent) {
             change.missing("file " + text.path());
@@ -300,8 +305,8 @@ record LineSetting(
             FileSetting.warnIfPublic(
                     change, text.path(), "Unless its directory is private, run chmod o-r on it first.");
             String line = content.orElse("");
-            String raw = HostText.encode(line)
-                    + (!lines.isEmpty() && lines.getFirst().endsWith("\r") ? "\r" : "");
+            boolean hasWindowsLineEnds = !lines.isEmpty() && lines.getFirst().endsWith("\r");
+            String raw = HostText.encode(line) + (hasWindowsLineEnds ? "\r" : "");
             record.put(WRITTEN, digest(line));
             if (selected.isEmpty()) {
                 record.put(INSERTED);
@@ -324,6 +329,7 @@ record LineSetting(
         return anchors.isEmpty() || before.isPresent() ? section(text).end() : anchors.getLast() + 1;
     }
 
+    /** Names the line that {@code after} needs, as a thing that another line block may provide. */
     private String anchor(String pattern) {
         return "line in " + path.orElse("") + " that matches " + pattern;
     }
@@ -347,9 +353,9 @@ record LineSetting(
         List<Integer> own = section.find(line -> digest(line).equals(record.text(WRITTEN)));
         boolean isIntact = absent ? selected(text, record).isEmpty() : !own.isEmpty();
         if (!record.has(REPLACED) || text.file().flatMap(HostFile::base64).isEmpty() || !isIntact) {
-            change.tell("the file stays as it is, because the line is no longer as skep left it");
+            change.describeRemoval("the file stays as it is, because the line is no longer as skep left it");
         } else if (!absent || !taken.isEmpty()) {
-            change.tell(taken.isEmpty() ? "the line is deleted" : "the earlier lines are restored");
+            change.describeRemoval(taken.isEmpty() ? "the line is deleted" : "the earlier lines are restored");
             List<String> lines = new ArrayList<>(text.raw());
             if (!absent && (taken.isEmpty() || record.has(INSERTED))) {
                 lines.remove(own.getFirst().intValue());
@@ -371,14 +377,7 @@ record LineSetting(
     public boolean edits(Setting other) {
         return path.isPresent()
                 && switch (other) {
-                    case LineSetting line ->
-                        line.path.equals(path)
-                                && !line.absent
-                                && !line.subject().equals(subject())
-                                && (after.isEmpty()
-                                        ? before.isEmpty() || line.after.isEmpty()
-                                        : after.equals(line.after))
-                                && line.content.filter(this::selects).isPresent();
+                    case LineSetting line -> wouldUndo(line);
                     case FileSetting file -> file.path().equals(path) && !file.createOnly();
                     case MountSetting mount -> path.get().equals(FstabEntry.PATH) && selects(mount.sampleEntry());
                     case SwapSetting swap -> path.get().equals(FstabEntry.PATH) && selects(swap.entry());
@@ -386,6 +385,16 @@ record LineSetting(
                     case FileSetting.Absent _ -> !absent && other.path().equals(path);
                     default -> other.holds().contains("path " + path.get());
                 };
+    }
+
+    /** Returns whether this block selects the line that another block writes, in a section that both certainly share. */
+    private boolean wouldUndo(LineSetting other) {
+        boolean sharesSection = after.isEmpty() ? before.isEmpty() || other.after.isEmpty() : after.equals(other.after);
+        return other.path.equals(path)
+                && !other.absent
+                && !other.subject().equals(subject())
+                && sharesSection
+                && other.content.filter(this::selects).isPresent();
     }
 
     private boolean selects(String line) {

@@ -70,7 +70,7 @@ record LinkSetting(Optional<String> path, Optional<String> target) implements Se
         destination()
                 .filter(there -> change.facts().file(there).isEmpty())
                 .ifPresent(there -> change.wants("path " + there));
-        if (!change.keeps("target") || change.facts().file(file().path()).isEmpty()) {
+        if (!change.ignores("target") || change.facts().file(file().path()).isEmpty()) {
             target.ifPresent(text -> file().link(change, text));
         }
     }

@@ -2,6 +2,7 @@ package io.skep.provision.setting.kind;
 
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.UndoRecord;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -11,8 +12,57 @@ import java.util.stream.Stream;
 /** What a host says about the device of a local mount, which is a path, a label or a UUID. */
 record MountDisk(SettingFacts facts, String device) {
 
+    /** Returns the disk that skep's entry in fstab names by its UUID. */
+    static Optional<MountDisk> recorded(SettingFacts facts, UndoRecord record) {
+        return Optional.of(FstabEntry.sourceOf(record.text(FstabEntry.ENTRY)))
+                .filter(source -> source.startsWith("UUID="))
+                .map(source -> new MountDisk(facts, source));
+    }
+
+    /**
+     * Returns the disk to mount. While {@code device} is unchanged, it means the disk that it meant when skep mounted it. For
+     * example, if a boot has swapped {@code /dev/sdb} and {@code /dev/sdc}, then {@code device = "/dev/sdb"} keeps its disk.
+     */
+    static MountDisk choose(SettingChange change, String point, String device) {
+        MountDisk named = new MountDisk(change.facts(), device);
+        Optional<MountDisk> recorded = recorded(change.facts(), change.record());
+        boolean unchanged = isDeviceUnchanged(change, device);
+        if (recorded.isEmpty() || named.uuid().equals(recorded.map(MountDisk::device))) {
+            if (!unchanged) {
+                // A copy of the recorded disk has the same UUID, but is not the one that is mounted.
+                named.requireUnique(change, recorded.flatMap(_ -> change.facts().first("source", point)));
+            }
+            return named;
+        }
+        MountDisk earlier = recorded.get();
+        if (unchanged && earlier.path().isPresent()) {
+            return earlier;
+        } else if (unchanged && named.hasKernelName() && named.path().isPresent()) {
+            change.refuse("the disk that skep mounted at " + point + ", " + earlier.device() + ", is not attached, and "
+                    + device + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
+        } else if (named.path().isPresent()) {
+            change.warn(
+                    SettingWarnings.MOUNT_CHANGES_DISK,
+                    device + " is not the disk that skep mounted at " + point
+                            + ", and takes its place. Settings below it need a second apply.",
+                    "To keep the disk, set device = \"" + earlier.device() + "\".");
+        }
+        return named;
+    }
+
+    /** If the record has no note of the device, the plan's differences tell. */
+    private static boolean isDeviceUnchanged(SettingChange change, String device) {
+        if (change.record().has(MountSetting.DEVICE)) {
+            return change.record().text(MountSetting.DEVICE).equals(device);
+        }
+        return change.intent()
+                .differs()
+                .filter(fields -> !fields.contains(MountSetting.DEVICE))
+                .isPresent();
+    }
+
     /** Returns whether the name may mean another disk after each boot. */
-    boolean hasKernelName() {
+    private boolean hasKernelName() {
         return device.matches("/dev/([shv]d|xvd|nvme|mmcblk|loop|ubd|dm-|md\\d)[^/]*");
     }
 
@@ -30,16 +80,18 @@ record MountDisk(SettingFacts facts, String device) {
     }
 
     /** Refuses a copy of another attached disk, because fstab could not tell them apart. All disks of a Btrfs share a UUID. */
-    void requireUnique(SettingChange change, Optional<String> mountedTwin) {
+    private void requireUnique(SettingChange change, Optional<String> mountedTwin) {
+        if (uuid().isEmpty() || probe("TYPE").equals(Optional.of("btrfs"))) {
+            return;
+        }
         Stream.concat(mountedTwin.stream(), facts.first("by_uuid", device).stream())
-                .filter(other -> uuid().isPresent()
-                        && !path().equals(Optional.of(other))
-                        && !probe("TYPE").equals(Optional.of("btrfs")))
+                .filter(other -> !path().equals(Optional.of(other)))
                 .findFirst()
                 .ifPresent(other -> change.refuse(device + " has the same UUID as " + other
                         + ". Detach one, or give it a new UUID with tune2fs -U random or xfs_admin -U generate"));
     }
 
+    /** Returns a value that {@code blkid} has printed for the disk. */
     private Optional<String> probe(String name) {
         return facts.first("signature", device)
                 .map(Pattern.compile(" " + name + "=\"([^\"]*)\"")::matcher)

@@ -1,5 +1,8 @@
 package io.skep.provision.setting.kind;
 
+import static io.skep.provision.setting.kind.FstabEntry.optionsOf;
+import static io.skep.provision.setting.kind.FstabEntry.typeOf;
+
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.warning.SettingWarnings;
@@ -15,19 +18,13 @@ final class MountOptions {
     /** What systemd makes of {@code bg}. Otherwise it gives up on a server after 90 seconds, and the engine stays down. */
     static final String PATIENCE = ",x-systemd.mount-timeout=infinity,retry=10000";
 
-    private static final Map<String, String> OPPOSITES = Map.of(
-            "ro",
-            "rw",
-            "nosuid",
-            "suid",
-            "nodev",
-            "dev",
-            "noexec",
-            "exec",
-            "noatime",
-            "relatime",
-            "nodiratime",
-            "diratime");
+    private static final Map<String, String> OPPOSITES = Map.ofEntries(
+            Map.entry("ro", "rw"),
+            Map.entry("nosuid", "suid"),
+            Map.entry("nodev", "dev"),
+            Map.entry("noexec", "exec"),
+            Map.entry("noatime", "relatime"),
+            Map.entry("nodiratime", "diratime"));
 
     private MountOptions() {}
 
@@ -41,13 +38,13 @@ final class MountOptions {
 
     static boolean isMountedWith(String mounted, String options) {
         return options.equals("defaults")
-                || List.of(FstabEntry.field(mounted, 3).split(",", -1)).containsAll(List.of(options.split(",", -1)));
+                || List.of(optionsOf(mounted).split(",", -1)).containsAll(List.of(options.split(",", -1)));
     }
 
     /** Returns whether a line of {@code /proc/mounts} lacks a flag with which the options restrict it. An automount has none yet. */
     static boolean lacksRestriction(String mounted, String options) {
         List<String> wanted = List.of(options.split(",", -1));
-        return !FstabEntry.field(mounted, 2).equals("autofs")
+        return !typeOf(mounted).equals("autofs")
                 && Stream.of("ro", "nosuid", "nodev", "noexec")
                         .filter(flag -> wanted.lastIndexOf(flag) > wanted.lastIndexOf(OPPOSITES.get(flag)))
                         .anyMatch(flag -> !isMountedWith(mounted, flag));
@@ -78,11 +75,11 @@ final class MountOptions {
      */
     static String rebinding(String before, String after) {
         List<String> wanted = List.of(after.split(",", -1));
-        return Stream.of(before.split(",", -1))
-                        .filter(option -> OPPOSITES.containsKey(option) && !wanted.contains(option))
-                        .map(option -> OPPOSITES.get(option) + ",")
-                        .collect(Collectors.joining("", isBind(after) ? "" : "bind,", ""))
-                + after;
+        String resets = Stream.of(before.split(",", -1))
+                .filter(option -> OPPOSITES.containsKey(option) && !wanted.contains(option))
+                .map(option -> OPPOSITES.get(option) + ",")
+                .collect(Collectors.joining());
+        return (isBind(after) ? "" : "bind,") + resets + after;
     }
 
     /** A remount neither changes the owner and mode of a file system in memory, nor resets its size. */

@@ -5,6 +5,9 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 import static io.skep.provision.setting.core.SettingKind.FLAG;
 import static io.skep.provision.setting.core.SettingKind.TEXT;
+import static io.skep.provision.setting.kind.FstabEntry.optionsOf;
+import static io.skep.provision.setting.kind.FstabEntry.sourceOf;
+import static io.skep.provision.setting.kind.FstabEntry.typeOf;
 import static io.skep.provision.setting.kind.MountOptions.PATIENCE;
 import static io.skep.provision.setting.kind.MountOptions.effective;
 import static io.skep.provision.setting.kind.MountOptions.isBind;
@@ -67,7 +70,9 @@ public record MountSetting(
             .controlledBy("format")
             .quietFor(CONTAINERD_WAITS, WAITS_FOR_SERVER);
 
-    private static final String DEVICE = "device";
+    /** The field, and the note with the value for which skep made the entry. */
+    static final String DEVICE = "device";
+
     private static final String OPTIONS = "options";
     private static final String EXISTED = "existed";
 
@@ -79,11 +84,15 @@ public record MountSetting(
         return path.orElseThrow();
     }
 
+    private FstabEntry fstab(SettingFacts facts) {
+        return FstabEntry.of(facts, FstabEntry.POINT_FIELD, point(), record(point()));
+    }
+
     private boolean isLocal() {
         return type.matches("ext[234]|xfs|btrfs");
     }
 
-    /** Its source is only a label. */
+    /** The source of such a mount is only a label. */
     private static boolean isInMemory(String type) {
         return type.matches("tmpfs|ramfs");
     }
@@ -98,7 +107,7 @@ public record MountSetting(
     }
 
     /** Returns the options that skep adds. {@code nofail} keeps the host reachable without the mount. */
-    private String added(SettingFacts facts) {
+    private String addedOptions(SettingFacts facts) {
         boolean patient = type.startsWith("nfs")
                 && facts.hasSystemd()
                 && !options.matches("(.*,)?(bg|retry=.*|x-systemd\\.(mount-timeout=.*|automount))(,.*)?");
@@ -166,35 +175,19 @@ public record MountSetting(
     public boolean observe(SettingObservation seen) {
         SettingFacts facts = seen.facts();
         UndoRecord record = facts.record(record(point()));
-        FstabEntry fstab = FstabEntry.of(facts, 1, point(), record(point()));
+        FstabEntry fstab = fstab(facts);
         boolean mounted = facts.has("mounted", point());
         seen.setInEffect(mounted
                 && fstab.isRecorded(record)
-                && !isLoose(facts, seen.intent(), options)
+                && !lacksRestriction(facts, seen.intent(), options)
                 && (!facts.hasSystemd() || facts.file(dropIn("docker")).isPresent()));
-        fstab.last().filter(_ -> !seen.intent().keeps(OPTIONS)).ifPresent(line -> {
-            String found = effective(FstabEntry.field(line, 3));
-            seen.setText(
-                    OPTIONS,
-                    found.replaceAll("((pass|secret|token|key)\\w*=|%)[^,]*", "$1(hidden)"),
-                    given -> effective(given).equals(found));
-            if (isLocal()) {
-                MountOptions.warnIfReadOnly(seen, point(), found);
-            }
-            if (added(facts).endsWith(PATIENCE) && fstab.isRecorded(record) && !line.contains(PATIENCE)) {
-                seen.willBe(WAITS_FOR_SERVER);
-            }
-        });
-        facts.first("mounted", point())
-                .filter(_ -> fstab.last().isEmpty()
-                        && !record.exists()
-                        && !seen.intent().keeps(OPTIONS))
-                .ifPresent(now ->
-                        seen.setText(OPTIONS, FstabEntry.field(now, 3), given -> isMountedWith(now, effective(given))));
+        if (!seen.intent().ignores(OPTIONS)) {
+            observeOptions(seen, fstab, record);
+        }
         if (record.has(DEVICE)) {
             seen.set(DEVICE, Values.text(record.text(DEVICE)));
         } else if (!seen.isStored()) {
-            recordedDisk(facts, record)
+            MountDisk.recorded(facts, record)
                     .filter(disk -> !disk.uuid().equals(new MountDisk(facts, device.orElse("")).uuid()))
                     .ifPresent(disk -> seen.set(DEVICE, Values.text(disk.device())));
         }
@@ -205,99 +198,60 @@ public record MountSetting(
         return mounted || fstab.last().isPresent() || record.has(FstabEntry.ENTRY);
     }
 
-    private static Optional<MountDisk> recordedDisk(SettingFacts facts, UndoRecord record) {
-        return Optional.of(FstabEntry.field(record.text(FstabEntry.ENTRY), 0))
-                .filter(source -> source.startsWith("UUID="))
-                .map(source -> new MountDisk(facts, source));
-    }
-
-    /** While {@code device} is unchanged, it means the disk that it meant when skep mounted it, whatever has that name now. */
-    private MountDisk chooseDisk(SettingChange change) {
-        UndoRecord record = change.record();
-        MountDisk named = new MountDisk(change.facts(), device.orElse(""));
-        Optional<MountDisk> recorded = recordedDisk(change.facts(), record)
-                .filter(disk -> !named.uuid().equals(Optional.of(disk.device())));
-        boolean unchanged = record.has(DEVICE)
-                ? record.text(DEVICE).equals(named.device())
-                : change.intent()
-                        .differs()
-                        .filter(fields -> !fields.contains(DEVICE))
-                        .isPresent();
-        if (recorded.isEmpty()) {
-            if (!unchanged) {
-                named.requireUnique(
-                        change,
-                        change.facts()
-                                .first("source", point())
-                                .filter(_ ->
-                                        recordedDisk(change.facts(), record).isPresent()));
+    /** The options are those in fstab. The kernel's count only for a mount that was made by hand. */
+    private void observeOptions(SettingObservation seen, FstabEntry fstab, UndoRecord record) {
+        Optional<String> mounted = seen.facts().first("mounted", point());
+        if (fstab.last().isPresent()) {
+            String line = fstab.last().get();
+            String found = effective(optionsOf(line));
+            String shown = found.replaceAll("((pass|secret|token|key)\\w*=|%)[^,]*", "$1(hidden)");
+            seen.setText(OPTIONS, shown, given -> effective(given).equals(found));
+            if (isLocal()) {
+                MountOptions.warnIfReadOnly(seen, point(), found);
             }
-            return named;
-        } else if (unchanged && recorded.get().path().isPresent()) {
-            return recorded.get();
-        } else if (unchanged && named.hasKernelName() && named.path().isPresent()) {
-            change.refuse("the disk that skep mounted at " + point() + ", "
-                    + recorded.get().device()
-                    + ", is not attached, and " + named.device()
-                    + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
-        } else if (named.path().isPresent()) {
-            change.warn(
-                    SettingWarnings.MOUNT_CHANGES_DISK,
-                    named.device() + " is not the disk that skep mounted at " + point()
-                            + ", and takes its place. Settings below it need a second apply.",
-                    "To keep the disk, set device = \"" + recorded.get().device() + "\".");
+            if (addedOptions(seen.facts()).endsWith(PATIENCE) && fstab.isRecorded(record) && !line.contains(PATIENCE)) {
+                seen.willBe(WAITS_FOR_SERVER);
+            }
+        } else if (mounted.isPresent() && !record.exists()) {
+            seen.setText(OPTIONS, optionsOf(mounted.get()), given -> isMountedWith(mounted.get(), effective(given)));
         }
-        return named;
     }
 
     @Override
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
         UndoRecord record = change.record();
-        FstabEntry fstab = FstabEntry.of(facts, 1, point(), record(point()));
+        FstabEntry fstab = fstab(facts);
         Optional<String> mounted = facts.first("mounted", point());
         Optional<String> line = fstab.last();
-        boolean keepsDevice = line.isPresent() && change.keeps(DEVICE);
-        Optional<MountDisk> disk = isLocal() && !keepsDevice && !change.keeps(SettingKind.IN_EFFECT)
-                ? Optional.of(chooseDisk(change))
+        boolean ignoresDevice = line.isPresent() && change.ignores(DEVICE);
+        Optional<MountDisk> disk = isLocal() && !ignoresDevice && !change.ignores(SettingKind.IN_EFFECT)
+                ? Optional.of(MountDisk.choose(change, point(), device.orElse("")))
                 : Optional.empty();
-        boolean formats = disk.filter(chosen -> chosen.check(change, type, obstacle(change)))
+        boolean formats = disk.filter(chosen -> chosen.check(change, type, obstacleToFormatting(change)))
                 .isPresent();
-        if (!keepsDevice) {
+        if (!ignoresDevice) {
             checkPoint(change, mounted, disk);
         }
         if (record.open() && mounted.isPresent()) {
-            record.put(EXISTED, FstabEntry.field(mounted.get(), 3));
+            record.put(EXISTED, optionsOf(mounted.get()));
         }
-        if (change.keeps(SettingKind.IN_EFFECT)) {
+        if (change.ignores(SettingKind.IN_EFFECT)) {
             return;
         }
-        String source = keepsDevice
-                ? FstabEntry.field(line.get(), 0)
+        String source = ignoresDevice
+                ? sourceOf(line.get())
                 : disk.flatMap(MountDisk::uuid).orElse(FstabEntry.escape(device.orElse("")));
         String entry = entry(
                 change, line, source, disk.filter(MountDisk::isBlockDevice).isPresent());
-        String previous = record.has(FstabEntry.ENTRY) ? record.text(FstabEntry.ENTRY) : "";
-        String wanted = effective(FstabEntry.field(entry, 3));
-        boolean otherOptions = Stream.concat(line.stream(), Stream.of(previous).filter(text -> !text.isEmpty()))
-                .anyMatch(text -> !effective(FstabEntry.field(text, 3)).equals(wanted));
-        // A share takes no new options while it is mounted. One that skep only found may be in use, so it stays.
+        String previous = record.text(FstabEntry.ENTRY);
+        // A mount that skep only found may be in use, so it stays mounted.
         boolean detaches = mounted.isPresent()
                 && !previous.isEmpty()
                 && !line.equals(Optional.of(entry))
-                && (formats
-                        || (!isInMemory(type) && !FstabEntry.field(previous, 0).equals(source))
-                        || !FstabEntry.field(previous, 2).equals(FstabEntry.field(entry, 2))
-                        || (isShare()
-                                && !effective(FstabEntry.field(previous, 3)).equals(wanted)));
+                && (formats || needsNewMount(previous, entry));
         if (detaches) {
-            if (facts.has("filled", point())) {
-                change.warn(
-                        SettingWarnings.MOUNT_LOSES_FILES,
-                        point() + " is in memory, and is unmounted for its new type.",
-                        "Copy what you need first.");
-            }
-            change.run("detach", point());
+            detach(change);
         }
         if (formats) {
             change.run("format_disk", disk.flatMap(MountDisk::path), type, device, formatRecord());
@@ -306,54 +260,88 @@ public record MountSetting(
             change.run("make_directory", point());
         }
         if (formats && disk.orElseThrow().isBlockDevice()) {
-            fstab.keepEarlier(record);
-            record.putOnHost(
-                    FstabEntry.ENTRY,
-                    "note_entry",
-                    disk.flatMap(MountDisk::path),
-                    entry.substring(entry.indexOf(' ') + 1),
-                    record.path(FstabEntry.ENTRY));
-            fstab.writeRecorded(change, record);
+            fstab.setWithNewUuid(change, record, disk.get().path(), entry);
         } else {
             fstab.set(change, record, entry);
         }
-        if (!keepsDevice) {
+        if (!ignoresDevice) {
             record.put(DEVICE, device.orElse(""));
         }
         if (mounted.isEmpty() || detaches) {
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
-        } else if (!change.keeps(OPTIONS)
-                && (otherOptions
-                        || isLoose(facts, change.intent(), wanted)
-                        || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted)))) {
-            String before = FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3);
-            remount(change, mounted.get(), before + "," + FstabEntry.field(previous, 3), wanted);
-            if (isInMemory(type)) {
-                MountOptions.warnOfFixed(change, point(), before, wanted);
-            }
+        } else if (!change.ignores(OPTIONS)) {
+            updateOptions(change, mounted.get(), line, previous, effective(optionsOf(entry)));
         }
         requireForEngine(change);
     }
 
-    private String entry(SettingChange change, Optional<String> line, String source, boolean checked) {
-        List<String> fields = List.of(
-                source,
-                FstabEntry.escape(point()),
-                line.filter(_ -> change.keeps("type"))
-                        .map(text -> FstabEntry.field(text, 2))
-                        .orElse(type),
-                line.filter(_ -> change.keeps(OPTIONS))
-                        .map(text -> FstabEntry.field(text, 3))
-                        .or(() -> change.facts()
-                                .first("mounted", point())
-                                .filter(_ -> change.keeps(OPTIONS))
-                                .map(text -> FstabEntry.field(text, 3) + added(change.facts())))
-                        .orElse(options + added(change.facts())));
-        return line.filter(text -> Stream.of(DEVICE, "type", OPTIONS).anyMatch(change::keeps)
-                        && Stream.of(0, 2, 3)
-                                .allMatch(index -> FstabEntry.field(text, index).equals(fields.get(index))))
-                .orElse(String.join(" ", fields) + " 0 "
-                        + (checked || (isLocal() && source.startsWith("UUID=")) ? 2 : 0));
+    /** Returns whether a remount cannot make the change. A share takes no new options while it is mounted. */
+    private boolean needsNewMount(String previous, String entry) {
+        return (!isInMemory(type) && !sourceOf(previous).equals(sourceOf(entry)))
+                || !typeOf(previous).equals(typeOf(entry))
+                || (isShare() && !effective(optionsOf(previous)).equals(effective(optionsOf(entry))));
+    }
+
+    private void detach(SettingChange change) {
+        if (change.facts().has("filled", point())) {
+            change.warn(
+                    SettingWarnings.MOUNT_LOSES_FILES,
+                    point() + " is in memory, and is unmounted for its new type.",
+                    "Copy what you need first.");
+        }
+        change.run("detach", point());
+    }
+
+    /**
+     * Remounts if the mount may have other options than the wanted ones.
+     *
+     * @param mounted the line in {@code /proc/mounts}
+     * @param line the line in fstab
+     * @param previous the entry that skep wrote last, or an empty text
+     */
+    private void updateOptions(
+            SettingChange change, String mounted, Optional<String> line, String previous, String wanted) {
+        List<String> entries = Stream.of(line.orElse(""), previous)
+                .filter(text -> !text.isEmpty())
+                .toList();
+        boolean differs = entries.isEmpty()
+                ? !isMountedWith(mounted, wanted)
+                : entries.stream().anyMatch(text -> !effective(optionsOf(text)).equals(wanted));
+        if (differs || lacksRestriction(change.facts(), change.intent(), wanted)) {
+            String before = optionsOf(line.orElse(mounted));
+            remount(change, mounted, before + "," + optionsOf(previous), wanted);
+            if (isInMemory(type)) {
+                MountOptions.warnOfFixed(change, point(), before, wanted);
+            }
+        }
+    }
+
+    /** Returns the line for fstab. Ignored fields come from the host's line, which stays as it is if it differs in nothing else. */
+    private String entry(SettingChange change, Optional<String> line, String source, boolean isBlockDevice) {
+        String entryType = line.isPresent() && change.ignores("type") ? typeOf(line.get()) : type;
+        String entryOptions = entryOptions(change, line);
+        boolean lineStays = line.isPresent()
+                && Stream.of(DEVICE, "type", OPTIONS).anyMatch(change::ignores)
+                && sourceOf(line.get()).equals(source)
+                && typeOf(line.get()).equals(entryType)
+                && optionsOf(line.get()).equals(entryOptions);
+        String fsckPass = isBlockDevice || (isLocal() && source.startsWith("UUID=")) ? "2" : "0";
+        return lineStays
+                ? line.get()
+                : String.join(" ", source, FstabEntry.escape(point()), entryType, entryOptions, "0", fsckPass);
+    }
+
+    private String entryOptions(SettingChange change, Optional<String> line) {
+        if (!change.ignores(OPTIONS)) {
+            return options + addedOptions(change.facts());
+        } else if (line.isPresent()) {
+            return optionsOf(line.get());
+        }
+        return change.facts()
+                        .first("mounted", point())
+                        .map(FstabEntry::optionsOf)
+                        .orElse(options)
+                + addedOptions(change.facts());
     }
 
     private void remount(SettingChange change, String mounted, String before, String wanted) {
@@ -363,30 +351,30 @@ public record MountSetting(
                     point() + " is mounted already, and gets its new options when it is mounted again.",
                     "Unmount it and apply again, or reboot.");
         } else {
-            String present = FstabEntry.field(mounted, 3);
+            String present = optionsOf(mounted);
             boolean binds = isBind(options)
-                    || change.record().lines(FstabEntry.EARLIER).stream()
-                            .anyMatch(line -> isBind(FstabEntry.field(line, 3)));
+                    || change.record().lines(FstabEntry.EARLIER).stream().anyMatch(line -> isBind(optionsOf(line)));
             change.guard().touches(point());
             change.run(
                     "remount",
                     point(),
-                    FstabEntry.field(mounted, 0).replace("\\040", " "),
+                    sourceOf(mounted).replace("\\040", " "),
                     binds ? MountOptions.rebinding(wanted, present) : present,
                     binds ? MountOptions.rebinding(before, wanted) : wanted);
         }
     }
 
-    /** A share is left out, because it takes no new options while it is mounted. */
-    private boolean isLoose(SettingFacts facts, SettingIntent intent, String wanted) {
+    /** Returns whether the mount lacks a wanted restriction, such as {@code noexec}. A mounted share cannot be given one. */
+    private boolean lacksRestriction(SettingFacts facts, SettingIntent intent, String wanted) {
         return !isShare()
-                && !intent.keeps(OPTIONS)
+                && !intent.ignores(OPTIONS)
                 && facts.first("mounted", point())
                         .filter(now -> MountOptions.lacksRestriction(now, wanted))
                         .isPresent();
     }
 
-    private Optional<String> obstacle(SettingChange change) {
+    /** Returns why a blank disk must not be formatted, as the rest of a sentence about the device. */
+    private Optional<String> obstacleToFormatting(SettingChange change) {
         boolean before = Stream.of(
                         change.record().text("formatted"),
                         change.record(formatRecord()).text(DEVICE))
@@ -412,7 +400,7 @@ public record MountSetting(
             }
             return;
         }
-        String source = FstabEntry.field(mounted.get(), 0);
+        String source = sourceOf(mounted.get());
         // An image is mounted through a loop device, whose name says nothing.
         boolean isSame = DirectorySetting.withoutTrailingSlash(source)
                         .equals(DirectorySetting.withoutTrailingSlash(FstabEntry.escape(device.orElse(""))))
@@ -424,6 +412,7 @@ public record MountSetting(
         }
     }
 
+    /** Makes the engine wait for the mount at boot, so that no container writes below an empty mount point. */
     private void requireForEngine(SettingChange change) {
         SettingFacts facts = change.facts();
         String id = SettingScript.digest(point());
@@ -442,7 +431,7 @@ public record MountSetting(
         Optional<String> mounted = change.facts().first("mounted", point());
         change.record(formatRecord()).close();
         if (!record.exists()) {
-            change.tell("it stays as it is");
+            change.describeRemoval("it stays as it is");
             return;
         }
         // First, so that the engine does not stop with the mount.
@@ -453,24 +442,24 @@ public record MountSetting(
             }
         }
         if (record.has(EXISTED)) {
-            change.tell("it stays mounted");
+            change.describeRemoval("it stays mounted");
             mounted.filter(now -> !isShare()
-                            && !change.keeps(OPTIONS)
+                            && !change.ignores(OPTIONS)
                             && !record.text(EXISTED).isEmpty())
-                    .filter(now -> !FstabEntry.field(now, 3).equals(record.text(EXISTED)))
+                    .filter(now -> !optionsOf(now).equals(record.text(EXISTED)))
                     .ifPresent(now -> {
-                        remount(change, now, FstabEntry.field(now, 3), record.text(EXISTED));
+                        remount(change, now, optionsOf(now), record.text(EXISTED));
                         change.run("check_options", FstabEntry.escape(point()), record.text(EXISTED));
                     });
         } else {
             if (isInMemory(type) && mounted.isPresent() && change.facts().has("filled", point())) {
-                change.lose("it is unmounted, and its files are lost");
+                change.describeLoss("it is unmounted, and its files are lost");
             } else {
-                change.tell("it is unmounted, and its data stays");
+                change.describeRemoval("it is unmounted, and its data stays");
             }
             mounted.ifPresent(_ -> change.run("detach", point()));
         }
-        FstabEntry.of(change.facts(), 1, point(), record(point())).restore(change, record);
+        fstab(change.facts()).restore(change, record);
         change.closeWithDirectories(record, point());
     }
 

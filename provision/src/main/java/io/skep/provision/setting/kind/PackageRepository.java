@@ -95,12 +95,13 @@ record PackageRepository(
     }
 
     private Optional<byte[]> keyBytes() {
-        return key.map(text -> (text.substring(Math.max(0, text.indexOf("-----BEGIN")))
-                                .replace("\r", "")
-                                .strip() + "\n")
-                .getBytes(UTF_8));
+        return key.map(text -> {
+            String armored = text.substring(Math.max(0, text.indexOf("-----BEGIN")));
+            return (armored.replace("\r", "").strip() + "\n").getBytes(UTF_8);
+        });
     }
 
+    /** Returns the repository's file: in the deb822 format for apt, and else as a {@code .repo} file. */
     private List<String> lines(SettingFacts facts, String keyFile) {
         String base = url.orElse("");
         List<String> lines = new ArrayList<>();
@@ -182,6 +183,7 @@ record PackageRepository(
         if (!tool(change.facts()).equals("apk")) {
             change.delete(files.list().path());
         } else if (record.has(ADDED)) {
+            // The note "none" does not exist, so nothing takes the line's place.
             files.list().splice(change, files.list().find(record.text(ADDED)::equals), record.path("none"));
         }
         change.closeWithDirectories(record, files.key().path().replaceFirst("/[^/]*$", ""));

@@ -30,8 +30,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Packages, their holds and one repository. A package has a record only if skep installed it. Its hold is a claim of its own,
- * because another block may name the package without one.
+ * Packages, their holds and one repository. A block with {@code names = ["jq"]}, {@code hold} and a repository has three claims:
+ *
+ * <ul>
+ *   <li>{@code jq}, which has a record only if skep installed the package
+ *   <li>{@code jq=hold}, a claim of its own because another block may name the package without a hold
+ *   <li>{@code @DIGEST}, the {@link PackageRepository}
+ * </ul>
  *
  * @param block the block's address
  */
@@ -90,7 +95,8 @@ public record PackageSetting(
                         "names", false, name + " is part of Docker Engine. Install it with the host's engine block."));
     }
 
-    static List<String> with(SettingFacts facts, String fact, List<String> names) {
+    /** Returns those of the packages that the host reports as "installed", "held" or "automatic". */
+    static List<String> reportedAs(SettingFacts facts, String fact, List<String> names) {
         return names.stream().filter(facts.all(fact)::contains).toList();
     }
 
@@ -101,13 +107,13 @@ public record PackageSetting(
         }
     }
 
-    private static List<String> plain(List<String> claims) {
+    private static List<String> packagesIn(List<String> claims) {
         return claims.stream()
                 .filter(claim -> !PackageRepository.isClaim(claim) && !claim.contains("="))
                 .toList();
     }
 
-    private static List<String> held(List<String> claims) {
+    private static List<String> holdsIn(List<String> claims) {
         return claims.stream()
                 .filter(claim -> claim.endsWith(HOLD))
                 .map(claim -> claim.replace(HOLD, ""))
@@ -146,7 +152,7 @@ public record PackageSetting(
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        List<String> all = Stream.of(names, plain(intent.dropped()), held(intent.dropped()))
+        List<String> all = Stream.of(names, packagesIn(intent.dropped()), holdsIn(intent.dropped()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -186,16 +192,16 @@ public record PackageSetting(
         if (!hasRepository) {
             seen.set("repository", Value.NOTHING);
         }
-        List<String> installed = with(facts, "installed", desired.names);
-        List<String> held = with(facts, "held", installed);
-        seen.set(
-                "hold",
-                Values.bool(desired.hold.or(() -> hold).orElse(false) ? held.equals(installed) : !held.isEmpty()));
-        if (seen.intent().kept().isEmpty() && !claims().containsAll(desired.claims())) {
+        List<String> installed = reportedAs(facts, "installed", desired.names);
+        List<String> held = reportedAs(facts, "held", installed);
+        // If only some packages are held, that differs from both values of "hold".
+        boolean wantsHold = desired.hold.or(() -> hold).orElse(false);
+        seen.set("hold", Values.bool(wantsHold ? held.equals(installed) : !held.isEmpty()));
+        if (seen.intent().ignored().isEmpty() && !claims().containsAll(desired.claims())) {
             seen.willBe(SettingObservation.RECORDED);
         }
-        if (!seen.intent().keeps("names")
-                && !with(facts, "automatic", installed).isEmpty()) {
+        if (!seen.intent().ignores("names")
+                && !reportedAs(facts, "automatic", installed).isEmpty()) {
             seen.willBe(MARKED_MANUAL);
         }
         return hasRepository || !found.isEmpty();
@@ -204,7 +210,7 @@ public record PackageSetting(
     @Override
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
-        List<String> wanted = change.keeps("names") ? List.of() : names;
+        List<String> wanted = change.ignores("names") ? List.of() : names;
         List<String> lacking =
                 wanted.stream().filter(name -> !isProvided(facts, name)).toList();
         String tool = facts.first("tool").orElse("");
@@ -216,30 +222,34 @@ public record PackageSetting(
         lacking.forEach(name -> facts.first("virtual", name)
                 .ifPresent(
                         provider -> change.missing("package " + name + ", which is a virtual name for " + provider)));
-        repository.filter(_ -> !change.keeps("repository")).ifPresent(given -> given.add(change));
+        repository.filter(_ -> !change.ignores("repository")).ifPresent(given -> given.add(change));
         runFor(change, lacking.stream().map(this::record).toList(), "keep_records");
         runFor(change, lacking, "install_packages");
         // Otherwise autoremove takes them once nothing depends on them.
-        List<String> automatic = with(facts, "automatic", with(facts, "installed", wanted));
+        List<String> automatic = reportedAs(facts, "automatic", reportedAs(facts, "installed", wanted));
         automatic.forEach(name -> change.record(record(name + AUTOMATIC)).open());
         runFor(change, automatic, "mark_packages", "manual");
-        hold.filter(_ -> !change.keeps("hold")).ifPresent(held -> {
-            List<String> present = names.stream()
-                    .filter(name -> lacking.contains(name) || isProvided(facts, name))
-                    .toList();
-            for (String name : present) {
-                UndoRecord record = change.record(record(name + HOLD));
-                if (!record.has(EARLIER)) {
-                    record.put(EARLIER, String.valueOf(facts.all("held").contains(name)));
-                }
-            }
-            setHold(change, present, held);
-        });
+        hold.filter(_ -> !change.ignores("hold")).ifPresent(held -> applyHold(change, lacking, held));
         drop(
                 change,
                 change.dropped().stream()
-                        .filter(claim -> !(PackageRepository.isClaim(claim) && change.keeps("repository")))
+                        .filter(claim -> !(PackageRepository.isClaim(claim) && change.ignores("repository")))
                         .toList());
+    }
+
+    /** Holds or releases the packages that the host has or gets, and notes whether each was held before. */
+    private void applyHold(SettingChange change, List<String> installing, boolean held) {
+        SettingFacts facts = change.facts();
+        List<String> present = names.stream()
+                .filter(name -> installing.contains(name) || isProvided(facts, name))
+                .toList();
+        for (String name : present) {
+            UndoRecord record = change.record(record(name + HOLD));
+            if (!record.has(EARLIER)) {
+                record.put(EARLIER, String.valueOf(facts.all("held").contains(name)));
+            }
+        }
+        setHold(change, present, held);
     }
 
     private static void setHold(SettingChange change, List<String> packages, boolean held) {
@@ -258,26 +268,40 @@ public record PackageSetting(
     }
 
     private void drop(SettingChange change, List<String> claims) {
+        Set<String> stillHeld = restoreHolds(change, holdsIn(claims));
+        uninstall(change, packagesIn(claims), stillHeld);
+        claims.stream().filter(PackageRepository::isClaim).forEach(claim -> PackageRepository.drop(change, claim));
+    }
+
+    /** Returns the packages that are held now and stay held. */
+    private Set<String> restoreHolds(SettingChange change, List<String> packages) {
         SettingFacts facts = change.facts();
         Set<String> stillHeld = new HashSet<>(facts.all("held"));
-        for (String name : held(claims)) {
+        for (String name : packages) {
             UndoRecord record = change.record(record(name + HOLD));
             if (record.has(EARLIER) && facts.all("installed").contains(name)) {
-                boolean before = Boolean.parseBoolean(record.text(EARLIER));
-                if (before != stillHeld.contains(name)) {
-                    change.tell(name + (before ? " is held again" : " is no longer held"));
+                boolean wasHeld = Boolean.parseBoolean(record.text(EARLIER));
+                if (wasHeld != stillHeld.contains(name)) {
+                    change.describeRemoval(name + (wasHeld ? " is held again" : " is no longer held"));
                 }
-                setHold(change, List.of(name), before);
-                stillHeld.removeIf(other -> other.equals(name) && !before);
+                setHold(change, List.of(name), wasHeld);
+                if (!wasHeld) {
+                    stillHeld.remove(name);
+                }
             }
             record.close();
         }
+        return stillHeld;
+    }
+
+    /** Uninstalls the packages that skep installed, and gives the others their earlier marks. */
+    private void uninstall(SettingChange change, List<String> packages, Set<String> stillHeld) {
         List<String> unwanted = new ArrayList<>();
-        for (String name : with(facts, "installed", plain(claims))) {
+        for (String name : reportedAs(change.facts(), "installed", packages)) {
             if (change.record(record(name)).exists() && stillHeld.contains(name)) {
-                change.tell(name + " stays, because it is held");
+                change.describeRemoval(name + " stays, because it is held");
             } else if (change.record(record(name)).exists()) {
-                change.tell(name + " is uninstalled, unless another package needs it");
+                change.describeRemoval(name + " is uninstalled, unless another package needs it");
                 unwanted.add(name);
             } else if (change.record(record(name + AUTOMATIC)).exists()) {
                 change.run("mark_packages", "auto", name);
@@ -285,11 +309,10 @@ public record PackageSetting(
         }
         AbsentPackages.guardAccess(change, unwanted);
         runFor(change, unwanted, "remove_unneeded");
-        for (String name : plain(claims)) {
+        for (String name : packages) {
             change.record(record(name)).close();
             change.record(record(name + AUTOMATIC)).close();
         }
-        claims.stream().filter(PackageRepository::isClaim).forEach(claim -> PackageRepository.drop(change, claim));
     }
 
     @Override

@@ -85,10 +85,11 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
     }
 
     private boolean isInstalled(SettingFacts facts) {
-        return facts.file(PATH)
-                .filter(binary -> binary.isRegular() && (binary.mode() & 0100) != 0)
-                .map(binary -> file().sha256() + " " + binary.fingerprint())
-                .equals(Optional.of(facts.record(BINARY.record()).text("checksums")));
+        Optional<HostFile> executable =
+                facts.file(PATH).filter(binary -> binary.isRegular() && (binary.mode() & 0100) != 0);
+        String recorded = facts.record(BINARY.record()).text("checksums");
+        return executable.isPresent()
+                && recorded.equals(file().sha256() + " " + executable.get().fingerprint());
     }
 
     /** Returns the version of the binary, if the host has the one from this archive. */
@@ -122,11 +123,11 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
         if (facts.has("shadowed")) {
             change.refuse("/usr/local/sbin/restic would run instead of " + PATH);
         }
-        boolean isKept = change.keeps(SettingKind.IN_EFFECT)
+        boolean isIgnored = change.ignores(SettingKind.IN_EFFECT)
                 && facts.file(PATH).isPresent()
                 && record.text("checksums").startsWith(file().sha256() + " ");
         change.tidy(ResticDelivery.UPLOAD);
-        if (!isInstalled(facts) && !isKept && BINARY.claim(change)) {
+        if (!isInstalled(facts) && !isIgnored && BINARY.claim(change)) {
             change.makeParents(PATH, FileOwner.UNCHANGED);
             change.run("install_restic", PATH, ResticDelivery.UPLOAD, file().sha256());
         }
@@ -145,7 +146,7 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
         }
         // The binary can be installed again, so even one that updated itself is no loss.
         if (BINARY.isClaimed(change)) {
-            BINARY.settleOn(change, HostFile.fingerprintOf(change.facts().file(PATH)));
+            BINARY.noteAndCompare(change, HostFile.fingerprintOf(change.facts().file(PATH)));
         }
         BINARY.remove(change, Optional.empty());
     }

@@ -5,7 +5,10 @@ import io.skep.provision.setting.core.HostText;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.UndoRecord;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,20 +45,30 @@ record SudoRule(SettingFacts facts, String user) {
 
     /** Returns the files that have a rule for the account or one of the groups, apart from a line that skep manages. */
     List<String> otherGrants(UndoRecord record, List<String> groups) {
-        Set<String> names =
+        Set<String> grantees =
                 Stream.concat(Stream.of(user), groups.stream().map("%"::concat)).collect(Collectors.toSet());
-        return facts.all("sudoers").stream()
-                .filter(line -> !(isManaged(record) && line.equals(path(user) + ":" + rule())))
-                .map(line -> line.split(":", 2))
-                .filter(parts -> parts.length == 2
-                        && !parts[0].matches(".*/sudoers\\.d/.*[.~].*")
-                        && Stream.of(parts[1].replaceAll(",\\s+", ",")
-                                        .split("\\s", 2)[0]
-                                        .split(",", -1))
-                                .anyMatch(names::contains))
-                .map(parts -> parts[0])
-                .distinct()
-                .toList();
+        SequencedSet<String> files = new LinkedHashSet<>();
+        for (String found : facts.all("sudoers")) {
+            String[] fileAndRule = found.split(":", 2);
+            boolean isOwn = isManaged(record) && found.equals(path(user) + ":" + rule());
+            if (!isOwn
+                    && fileAndRule.length == 2
+                    && isReadBySudo(fileAndRule[0])
+                    && !Collections.disjoint(granteesOf(fileAndRule[1]), grantees)) {
+                files.add(fileAndRule[0]);
+            }
+        }
+        return List.copyOf(files);
+    }
+
+    private static boolean isReadBySudo(String file) {
+        return !file.matches(".*/sudoers\\.d/.*[.~].*");
+    }
+
+    /** Returns {@code ann} and {@code %ops} for the rule {@code ann, %ops ALL=(ALL) ALL}. */
+    private static List<String> granteesOf(String rule) {
+        String firstWord = rule.replaceAll(",\\s+", ",").split("\\s", 2)[0];
+        return List.of(firstWord.split(",", -1));
     }
 
     void set(SettingChange change, boolean allowed) {

@@ -3,6 +3,7 @@ package io.skep.provision.setting.kind;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.required;
 import static io.skep.provision.setting.core.SettingKind.TEXT;
+import static io.skep.provision.setting.kind.FstabEntry.typeOf;
 
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -43,6 +44,10 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         return path.orElseThrow();
     }
 
+    private FstabEntry fstab(SettingFacts facts) {
+        return FstabEntry.of(facts, FstabEntry.SOURCE_FIELD, file(), record(file()));
+    }
+
     String entry() {
         return FstabEntry.escape(path.orElse("")) + " none swap sw,nofail 0 0";
     }
@@ -75,8 +80,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         SettingFacts facts = seen.facts();
         Optional<HostFile> found = facts.file(file()).filter(HostFile::isRegular);
         found.ifPresent(swap -> seen.set("size", Values.number(swap.size())));
-        seen.setInEffect(facts.has("swapping", file())
-                && FstabEntry.of(facts, 0, file(), record(file())).isRecorded(facts.record(record(file()))));
+        seen.setInEffect(facts.has("swapping", file()) && fstab(facts).isRecorded(facts.record(record(file()))));
         return found.isPresent();
     }
 
@@ -89,10 +93,10 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         if (record.open() && swapping) {
             record.put(EXISTED);
         }
-        if (change.keeps(SettingKind.IN_EFFECT)) {
+        if (change.ignores(SettingKind.IN_EFFECT)) {
             return;
         }
-        long bytes = found.filter(_ -> change.keeps("size"))
+        long bytes = found.filter(_ -> change.ignores("size"))
                 .map(HostFile::size)
                 .or(() -> size)
                 .orElse(0L);
@@ -106,11 +110,11 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         if (!fits || !swapping) {
             change.run("start_swap", file());
         }
-        FstabEntry fstab = FstabEntry.of(facts, 0, file(), record(file()));
+        FstabEntry fstab = fstab(facts);
         // A line that skep finds keeps its options, such as a priority.
         Optional<String> line = record.has(FstabEntry.ENTRY)
                 ? Optional.of(record.text(FstabEntry.ENTRY))
-                : fstab.last().filter(text -> FstabEntry.field(text, 2).equals("swap") && !text.contains("noauto"));
+                : fstab.last().filter(text -> typeOf(text).equals("swap") && !text.contains("noauto"));
         fstab.set(change, record, line.orElse(entry()));
     }
 
@@ -141,16 +145,14 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
     public void remove(SettingChange change) {
         UndoRecord record = change.record();
         boolean swapping = change.facts().has("swapping", file());
-        FstabEntry.of(change.facts(), 0, file(), record(file())).restore(change, record);
-        if (record.has(CREATED)
-                && change.facts()
-                        .file(file())
-                        .filter(found -> change.facts().has("swap_file", file()) || !record.has(FstabEntry.ENTRY))
-                        .isPresent()) {
-            change.tell("the swap file is deleted");
+        fstab(change.facts()).restore(change, record);
+        // Without an entry, skep was interrupted while it wrote the file, which then has no signature yet.
+        boolean isStillSkeps = change.facts().has("swap_file", file()) || !record.has(FstabEntry.ENTRY);
+        if (record.has(CREATED) && change.facts().file(file()).isPresent() && isStillSkeps) {
+            change.describeRemoval("the swap file is deleted");
             delete(change, swapping);
         } else {
-            change.tell("the earlier swap file stays");
+            change.describeRemoval("the earlier swap file stays");
             if (swapping && record.exists() && !record.has(EXISTED)) {
                 change.run("stop_swap", file());
             }

@@ -51,6 +51,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     private static final String SHARED = "shared";
     private static final String TWIN = "twin";
 
+    /** Pairs of parameters of which the kernel sets one to 0 when the other gets a value. */
     private static final List<List<String>> TWINS = List.of(
             List.of("vm.dirty_bytes", "vm.dirty_ratio"),
             List.of("vm.dirty_background_bytes", "vm.dirty_background_ratio"),
@@ -68,7 +69,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     private static final String FORWARDING = "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\..*\\.forwarding)";
 
     /** The engine sets these when it starts, and its containers lose their network without them. */
-    private static final String OF_ENGINE =
+    private static final String NEEDED_BY_ENGINE =
             "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\.(all|default)\\.forwarding|bridge\\.bridge-nf-call-ip6?tables)";
 
     /** As for the sysctl program, a slash in a key stands for a dot in a name, such as that of a VLAN. */
@@ -102,15 +103,15 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         }
 
         Optional<String> value(SettingFacts facts) {
-            return facts.first("parameter", file()).map(SysctlSetting::spaced);
+            return facts.first("parameter", file()).map(SysctlSetting::withSingleSpaces);
         }
 
         boolean isConfigured(SettingFacts facts, String value) {
             return HostText.of(facts, config("sysctl.d")).lines().equals(List.of(key + "=" + value));
         }
 
-        boolean isKept(SettingIntent intent) {
-            return intent.keeps("values") || intent.keeps("values." + key);
+        boolean isIgnored(SettingIntent intent) {
+            return intent.ignores("values") || intent.ignores("values." + key);
         }
     }
 
@@ -128,7 +129,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         return dotted.size() == given.entries().size() ? spec.with("values", new Entries(dotted)) : spec;
     }
 
-    private static String spaced(String value) {
+    private static String withSingleSpaces(String value) {
         return value.strip().replaceAll("\\s+", " ");
     }
 
@@ -155,7 +156,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                 "[a-z0-9_]+(\\.[\\w-]+(/[\\w-]+)*)+",
                 "a key such as \"vm.swappiness\"");
         problems.match(
-                "values", values.values().stream().map(SysctlSetting::spaced), "[^\\p{Cntrl}]+", "a value on one line");
+                "values",
+                values.values().stream().map(SysctlSetting::withSingleSpaces),
+                "[^\\p{Cntrl}]+",
+                "a value on one line");
     }
 
     @Override
@@ -168,7 +172,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                             .module()
                             .ifPresent(module -> script.run("say_module", module)
                                     .run("say_file", parameter.config("modules-load.d")));
-                    if (parameter.key().matches(OF_ENGINE)) {
+                    if (parameter.key().matches(NEEDED_BY_ENGINE)) {
                         script.run("say_engine");
                     }
                 });
@@ -178,19 +182,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     public boolean observe(SettingObservation seen) {
         SettingFacts facts = seen.facts();
         List<SysctlSetting> forms = seen.settings(SysctlSetting.class);
-        SortedMap<String, String> found = new TreeMap<>();
-        // The stored spelling comes last, and so wins.
-        forms.reversed()
-                .forEach(form -> form.values.forEach((key, spelling) -> new Parameter(key)
-                        .value(facts)
-                        .ifPresent(value -> found.merge(
-                                key,
-                                spaced(spelling).equals(value) ? spelling : value,
-                                (other, own) -> spaced(spelling).equals(value) ? own : other))));
+        SortedMap<String, String> found = valuesOnHost(facts, forms);
         seen.set("values", Values.textEntries(found));
         // A refresh-only apply reads again with the values that it saves, and must get the same answer.
         seen.setInEffect(managed(seen)
-                .allMatch(parameter -> parameter.isConfigured(facts, spaced(values.getOrDefault(parameter.key(), "")))
+                .allMatch(parameter -> parameter.isConfigured(
+                                facts, withSingleSpaces(values.getOrDefault(parameter.key(), "")))
                         || (seen.intent().phase() == SettingIntent.Phase.REFRESH_ONLY
                                 && facts.file(parameter.config("sysctl.d")).isPresent())));
         SysctlSetting desired = forms.getLast();
@@ -205,40 +202,58 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         return !found.isEmpty();
     }
 
+    /** Returns each parameter's value. A form that has the same value gives its spelling, and the stored form wins. */
+    private static SortedMap<String, String> valuesOnHost(SettingFacts facts, List<SysctlSetting> forms) {
+        SortedMap<String, String> found = new TreeMap<>();
+        for (SysctlSetting form : forms.reversed()) {
+            form.values.forEach((key, spelling) -> {
+                Optional<String> value = new Parameter(key).value(facts);
+                if (value.equals(Optional.of(withSingleSpaces(spelling)))) {
+                    found.put(key, spelling);
+                } else if (value.isPresent()) {
+                    found.putIfAbsent(key, value.get());
+                }
+            });
+        }
+        return found;
+    }
+
+    /** Returns the parameters that the kernel has and that the block does not ignore. */
     private Stream<Parameter> managed(SettingObservation seen) {
         return claims().stream()
                 .map(Parameter::new)
                 .filter(parameter -> parameter.value(seen.facts()).isPresent()
-                        && !parameter.isKept(seen.intent())
+                        && !parameter.isIgnored(seen.intent())
                         && !seen.facts().record(record(parameter.key())).has(SHARED));
     }
 
     @Override
     public void apply(SettingChange change) {
-        List<Parameter> parameters = inOrder(claims());
+        List<Parameter> parameters = forwardingFirst(claims());
         parameters.forEach(parameter -> remember(change, parameter));
         remove(change);
         boolean mayBeReset = change.dropped().stream().anyMatch(key -> key.matches(FORWARDING));
         for (Parameter parameter : parameters) {
-            if (!parameter.isKept(change.intent())) {
-                mayBeReset |=
-                        set(change, parameter, mayBeReset) && parameter.key().matches(FORWARDING);
+            if (!parameter.isIgnored(change.intent())) {
+                boolean isWritten = set(change, parameter, mayBeReset);
+                mayBeReset |= isWritten && parameter.key().matches(FORWARDING);
             }
         }
     }
 
-    private static List<Parameter> inOrder(List<String> keys) {
+    private static List<Parameter> forwardingFirst(List<String> keys) {
         return keys.stream()
                 .sorted(Comparator.comparing(key -> !key.matches(FORWARDING)))
                 .map(Parameter::new)
                 .toList();
     }
 
+    /** Notes the earlier value, before any parameter changes. Loads the module first if the parameter needs one. */
     private void remember(SettingChange change, Parameter parameter) {
         SettingFacts facts = change.facts();
         UndoRecord record = change.record(record(parameter.key()));
         Optional<String> now = parameter.value(facts);
-        if (parameter.isKept(change.intent())) {
+        if (parameter.isIgnored(change.intent())) {
             record.put(SHARED);
             return;
         }
@@ -261,9 +276,9 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     /** Returns whether the parameter is written. */
     private boolean set(SettingChange change, Parameter parameter, boolean mayBeReset) {
         SettingFacts facts = change.facts();
-        String value = spaced(values.getOrDefault(parameter.key(), ""));
+        String value = withSingleSpaces(values.getOrDefault(parameter.key(), ""));
         boolean writes = mayBeReset || !parameter.value(facts).equals(Optional.of(value));
-        if (parameter.key().matches(OF_ENGINE)
+        if (parameter.key().matches(NEEDED_BY_ENGINE)
                 && facts.has("engine")
                 && value.equals("0")
                 && parameter.value(facts).equals(Optional.of("1"))) {
@@ -305,20 +320,24 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     @Override
     public void remove(SettingChange change) {
         boolean mayBeReset = change.dropped().stream().anyMatch(key -> key.matches(FORWARDING));
-        for (Parameter parameter : inOrder(change.dropped())) {
+        for (Parameter parameter : forwardingFirst(change.dropped())) {
             String key = parameter.key();
             UndoRecord record = change.record(record(key));
             Optional<String> now = parameter.value(change.facts());
-            String earlier = spaced(record.text(EARLIER));
-            boolean isOthers = (record.has(SHARED) || parameter.isKept(change.intent()))
+            String earlier = withSingleSpaces(record.text(EARLIER));
+            boolean othersHaveSetIt = (record.has(SHARED) || parameter.isIgnored(change.intent()))
                     && now.filter(value -> parameter.isConfigured(change.facts(), value))
                             .isEmpty();
-            if (key.matches(OF_ENGINE) && change.facts().has("engine") && now.equals(Optional.of("1"))) {
-                change.tell(key + " stays on, because the engine needs it");
-            } else if (record.has(EARLIER) && now.isPresent() && !isOthers) {
-                change.tell("the earlier values are restored");
+            if (key.matches(NEEDED_BY_ENGINE) && change.facts().has("engine") && now.equals(Optional.of("1"))) {
+                change.describeRemoval(key + " stays on, because the engine needs it");
+            } else if (record.has(EARLIER) && now.isPresent() && !othersHaveSetIt) {
+                change.describeRemoval("the earlier values are restored");
                 if (earlier.equals("0") && record.has(TWIN)) {
-                    write(change, "restore_parameter", parameter.twin().orElseThrow(), spaced(record.text(TWIN)));
+                    write(
+                            change,
+                            "restore_parameter",
+                            parameter.twin().orElseThrow(),
+                            withSingleSpaces(record.text(TWIN)));
                 } else if (mayBeReset || !now.get().equals(earlier)) {
                     write(change, "restore_parameter", parameter, earlier);
                 }

@@ -9,7 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A line that skep took away. Its neighbors are digests, which find its place after other lines have come or gone. */
+/**
+ * A line that skep took out of a file. Its neighbors find its place again after other lines have come or gone.
+ *
+ * @param previous the digest of the line before it, which itself may be secret
+ * @param next the digest of the line after it
+ */
 record TakenLine(int index, String previous, String next, String raw) {
 
     static TakenLine at(List<String> lines, int index) {
@@ -29,15 +34,16 @@ record TakenLine(int index, String previous, String next, String raw) {
         return index + ":" + previous + ":" + next + ":" + Base64.getEncoder().encodeToString(raw.getBytes(ISO_8859_1));
     }
 
-    /** Returns the gap that has most of its neighbors, and of those the nearest to where it was. */
+    /** Returns the index at which the line has most of its former neighbors, and of those the nearest to where it was. */
     int placeIn(List<String> lines) {
-        return IntStream.rangeClosed(0, lines.size())
-                .boxed()
-                .min(Comparator.comparingInt(
-                                (Integer gap) -> (digestAt(lines, gap - 1).equals(previous) ? 0 : 1)
-                                        + (digestAt(lines, gap).equals(next) ? 0 : 1))
-                        .thenComparingInt(gap -> Math.abs(gap - index)))
-                .orElseThrow();
+        Comparator<Integer> bestFirst = Comparator.comparingInt((Integer gap) -> missingNeighbors(lines, gap))
+                .thenComparingInt(gap -> Math.abs(gap - index));
+        return IntStream.rangeClosed(0, lines.size()).boxed().min(bestFirst).orElseThrow();
+    }
+
+    private int missingNeighbors(List<String> lines, int gap) {
+        return (digestAt(lines, gap - 1).equals(previous) ? 0 : 1)
+                + (digestAt(lines, gap).equals(next) ? 0 : 1);
     }
 
     private static String digestAt(List<String> lines, int index) {

@@ -75,9 +75,17 @@ public record UnitSetting(
 
     private static final String DIRECTORY = "/etc/systemd/system/";
     private static final String MASK = "/dev/null";
+
+    /** The note of a unit that the host had before: whether it was enabled, and on a second line whether it was running. */
     private static final String EXISTED = "existed";
+
+    /** Marks a unit that the host did not have before. */
     private static final String CREATED = "created";
+
+    /** The note that lists the units which stopped along with this one. */
     private static final String FOLLOWERS = "followers";
+
+    /** Marks a unit from which skep has removed the host's own mask. */
     private static final String UNMASKED = "unmasked";
 
     public static Entries turnOff(Entries spec) {
@@ -215,7 +223,7 @@ public record UnitSetting(
                     "Turn that off too, with a unit block of its own.");
         }
         // The file may be right already, but another block's or nobody's.
-        if (!hasContent() && forms.getLast().hasContent() && !seen.intent().keeps(CONTENT)) {
+        if (!hasContent() && forms.getLast().hasContent() && !seen.intent().ignores(CONTENT)) {
             seen.willBe(SettingObservation.RECORDED);
         }
         return true;
@@ -225,8 +233,8 @@ public record UnitSetting(
     public void apply(SettingChange change) {
         SettingFacts.Unit state = change.facts().unit(unit());
         ClaimedFile file = file(change.facts().hasSystemd());
-        boolean boots = (state.loaded() && change.keeps("enabled")) ? state.boots() : enabled;
-        boolean runs = (state.loaded() && change.keeps("running")) ? state.active() : running;
+        boolean boots = (state.loaded() && change.ignores("enabled")) ? state.boots() : enabled;
+        boolean runs = (state.loaded() && change.ignores("running")) ? state.active() : running;
         check(change, state, boots, runs);
         UndoRecord record = change.record();
         record.open();
@@ -258,6 +266,7 @@ public record UnitSetting(
         set(change, state, boots, runs, rewritten);
     }
 
+    /** Enables the unit anew if its new file has another [Install] section. */
     private void relink(SettingChange change) {
         change.guard().controls(unit());
         change.run("relink_unit", unit(), change.facts().first("install", unit()));
@@ -298,12 +307,10 @@ public record UnitSetting(
                     "Add one with WantedBy=. If another unit starts this one, set enabled = false.");
         }
         List<String> alternatives = LockoutGuard.alternativesTo(unit());
-        if (state.boots()
-                && !boots
-                && !alternatives.isEmpty()
-                && alternatives.stream()
-                        .noneMatch(other -> change.facts().unit(other).boots()
-                                || change.facts().has("runtime", other))) {
+        boolean hasEnabledAlternative = alternatives.stream()
+                .anyMatch(other ->
+                        change.facts().unit(other).boots() || change.facts().has("runtime", other));
+        if (state.boots() && !boots && !alternatives.isEmpty() && !hasEnabledAlternative) {
             change.missing(standIn(unit()));
         } else if (LockoutGuard.isAccessUnit(unit()) && !state.fixed() && boots != state.boots() && boots != runs) {
             change.warn(LockoutGuard.atNextBoot(
@@ -312,6 +319,7 @@ public record UnitSetting(
         }
     }
 
+    /** Names the thing that is missing when SSH or the network loses its unit. Another unit block may provide it. */
     private static String standIn(String unit) {
         return "other enabled unit that lets skep in after a boot without " + unit;
     }
@@ -321,13 +329,18 @@ public record UnitSetting(
         if (hasContent()) {
             file.absorb(change, ClaimedFile.at(file.path()).record());
         }
-        if (hasContent() && state.loaded() && change.keeps(CONTENT)) {
+        if (hasContent() && state.loaded() && change.ignores(CONTENT)) {
             file.claim(change);
             return false;
         } else if (hasContent()) {
             int mode = !change.facts().hasSystemd() ? 0700 : change.intent().sensitive() ? 0600 : 0644;
             return file.write(change, bytes().orElse(new byte[0]), FileOwner.UNCHANGED, mode, "");
         }
+        return unmaskOrRelease(change, state, file);
+    }
+
+    /** For a block without content: removes the host's mask if {@code masked} is false, and otherwise gives the file back. */
+    private boolean unmaskOrRelease(SettingChange change, SettingFacts.Unit state, ClaimedFile file) {
         boolean isMask =
                 HostFile.fingerprintOf(change.facts().file(file.path())).equals(HostFile.linkTo(MASK));
         if (masked.isPresent() && (change.record().has(UNMASKED) || (isMask && !file.isClaimed(change)))) {
@@ -343,47 +356,33 @@ public record UnitSetting(
         return file.release(change, Optional.empty());
     }
 
+    /** Enables or disables the unit, and starts or stops it. The state is the one from before the change. */
     private void set(SettingChange change, SettingFacts.Unit state, boolean boots, boolean runs, boolean rewritten) {
-        if (rewritten || (!state.fixed() && boots != state.boots()) || (!state.brief() && runs != state.active())) {
-            // Any unit may be a firewall, and any of the host's own may be one that a login needs.
-            if (runs ? rewritten || !state.active() : state.active() && !isCreated(change.record())) {
-                change.guard().requireTrial();
-            }
-            if (state.active() && !runs) {
-                change.interrupts(unit(), "stop")
-                        .forEach(follower -> change.record().add(FOLLOWERS, follower));
-            }
-            change.guard().controls(unit());
-            change.run("set_unit", unit(), boots, runs);
+        boolean changesBoot = !state.fixed() && boots != state.boots();
+        boolean changesRunning = !state.brief() && runs != state.active();
+        if (!rewritten && !changesBoot && !changesRunning) {
+            return;
         }
+        boolean starts = runs && (rewritten || !state.active());
+        boolean stops = !runs && state.active();
+        // Any unit that starts may be a firewall. Any of the host's own units may be one that a login needs.
+        if (starts || (stops && !isCreated(change.record()))) {
+            change.guard().requireTrial();
+        }
+        if (stops) {
+            change.interrupts(unit(), "stop")
+                    .forEach(follower -> change.record().add(FOLLOWERS, follower));
+        }
+        change.guard().controls(unit());
+        change.run("set_unit", unit(), boots, runs);
     }
 
     @Override
     public void remove(SettingChange change) {
-        SettingFacts.Unit state = change.facts().unit(unit());
         ClaimedFile file = file(change.facts().hasSystemd());
         List<String> existed = change.record().lines(EXISTED);
         if (existed.size() == 2) {
-            change.tell("the unit returns to its earlier state");
-            boolean boots = change.keeps("enabled") ? state.boots() : Boolean.parseBoolean(existed.get(0));
-            boolean runs = change.keeps("running") ? state.active() : Boolean.parseBoolean(existed.get(1));
-            // What must stop does so while it has its file, which may be its only one.
-            set(change, state, boots && state.boots(), runs && state.active(), false);
-            boolean rewritten = file.release(change, bytes());
-            if (rewritten) {
-                if (runs && state.active()) {
-                    change.interrupts(unit(), "restart");
-                }
-                change.guard().controls(unit());
-                change.run("if_changed", "refresh_unit", "restart", unit());
-                relink(change);
-                change.run("restore_unit", unit(), boots, runs);
-            } else if (state.loaded() && !state.masked()) {
-                set(change, state, boots, runs, false);
-            }
-            if (runs && !state.active()) {
-                change.record().lines(FOLLOWERS).forEach(follower -> change.run("start_follower", follower));
-            }
+            restore(change, file, Boolean.parseBoolean(existed.get(0)), Boolean.parseBoolean(existed.get(1)));
         } else {
             if (isCreated(change.record())) {
                 change.interrupts(unit(), "stop");
@@ -393,6 +392,31 @@ public record UnitSetting(
             file.release(change, bytes());
         }
         change.record().close();
+    }
+
+    /** Gives a unit that the host had before its earlier file and state. */
+    private void restore(SettingChange change, ClaimedFile file, boolean wasEnabled, boolean wasRunning) {
+        SettingFacts.Unit state = change.facts().unit(unit());
+        change.describeRemoval("the unit returns to its earlier state");
+        boolean boots = change.ignores("enabled") ? state.boots() : wasEnabled;
+        boolean runs = change.ignores("running") ? state.active() : wasRunning;
+        // A unit that must stop or be disabled does so first, because skep's file may be its only one.
+        set(change, state, boots && state.boots(), runs && state.active(), false);
+        boolean rewritten = file.release(change, bytes());
+        if (rewritten) {
+            if (runs && state.active()) {
+                change.interrupts(unit(), "restart");
+            }
+            change.guard().controls(unit());
+            change.run("if_changed", "refresh_unit", "restart", unit());
+            relink(change);
+            change.run("restore_unit", unit(), boots, runs);
+        } else if (state.loaded() && !state.masked()) {
+            set(change, state, boots, runs, false);
+        }
+        if (runs && !state.active()) {
+            change.record().lines(FOLLOWERS).forEach(follower -> change.run("start_follower", follower));
+        }
     }
 
     /** A package may bring the unit, and start it. */

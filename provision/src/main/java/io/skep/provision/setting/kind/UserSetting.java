@@ -179,9 +179,10 @@ record UserSetting(
                 spec -> AuthorizedKeys.lines(
                                 OpaqueValues.texts(spec.get("keys")).toList())
                         .equals(found));
-        // What the block comes to name may be there already, and must still be recorded for the day that it is dropped.
+        // The host may already have a key or group that is new in the block. It must be recorded, so that dropping it
+        // later works.
         if (forms.size() == 2
-                && seen.intent().kept().isEmpty()
+                && seen.intent().ignored().isEmpty()
                 && forms.getLast().addsTo(this)) {
             seen.willBe(SettingObservation.RECORDED);
         }
@@ -211,7 +212,7 @@ record UserSetting(
         SettingFacts facts = change.facts();
         HostAccounts accounts = new HostAccounts(facts);
         Optional<User> found = accounts.user(user());
-        Predicate<String> applies = field -> found.isEmpty() || !change.keeps(field);
+        Predicate<String> applies = field -> found.isEmpty() || !change.ignores(field);
         change.record().open();
         shell.filter(_ -> applies.test(SHELL))
                 .filter(program -> !facts.has("program", program))
@@ -251,35 +252,17 @@ record UserSetting(
         change.run("set_shell", user(), program);
     }
 
-    /** A user who returns gets the IDs that own the home. Anyone else gets IDs that own no leaver's files. */
+    /** Creates the account. A user who returns gets the earlier IDs. Anyone else gets IDs that own no former user's files. */
     private User create(SettingChange change, HostAccounts accounts) {
         AuthorizedKeys file = AuthorizedKeys.of(change.facts(), user());
         Optional<HostFile> home = change.facts().file(file.home() + "/.").filter(found -> found.uid() != 0);
-        Optional<Former> former = Stream.concat(
-                        accounts.former().filter(ids -> ids.name().equals(user())),
-                        home.map(found -> new Former(user(), found.uid(), found.gid())).stream())
-                .filter(ids -> accounts.user(ids.uid()).isEmpty())
-                .reduce((_, later) -> later);
+        Optional<Former> former = formerIds(accounts, home);
         long id = uid.or(() -> former.map(Former::uid)).orElseGet(() -> accounts.freeId(system));
         checkIds(change, accounts, id, home);
         Optional<Group> group = accounts.group(user());
-        long gid = group.map(Group::gid)
-                .or(() -> former.filter(ids -> ids.uid() == id)
-                        .map(Former::gid)
-                        .filter(own -> accounts.group(own).isEmpty()))
-                .or(() -> Optional.of(id)
-                        .filter(same -> accounts.group(same).isEmpty()
-                                && accounts.former().noneMatch(ids -> ids.gid() == same)))
-                .orElseGet(() -> accounts.freeId(system));
-        String program = shell.orElse(system ? "/bin/false" : change.facts().has("program", BASH) ? BASH : "/bin/sh");
-        List<String> others = new ArrayList<>(file.present());
-        others.removeAll(keys.orElse(others));
-        if (!others.isEmpty()) {
-            change.warn(
-                    SettingWarnings.EXISTING_KEYS_REMOVED,
-                    file.text().path() + " has " + Wording.count(others.size(), "other key") + ", which skep removes.",
-                    "To keep one, add it to \"keys\".");
-        }
+        long gid = group.map(Group::gid).orElseGet(() -> newGid(accounts, id, former));
+        String program = shell.orElseGet(() -> defaultShell(change.facts()));
+        warnOfOtherKeys(change, file);
         change.record().put(CREATED);
         if (group.isEmpty()) {
             change.record().put(CREATED_GROUP);
@@ -293,6 +276,45 @@ record UserSetting(
         }
         change.run("add_user", user(), id, program, system);
         return new User(user(), id, gid, file.home(), program);
+    }
+
+    /** Returns the IDs that own the user's home, or else those that the user had last, if their UID is free. */
+    private Optional<Former> formerIds(HostAccounts accounts, Optional<HostFile> home) {
+        return Stream.concat(
+                        accounts.former().filter(ids -> ids.name().equals(user())),
+                        home.map(found -> new Former(user(), found.uid(), found.gid())).stream())
+                .filter(ids -> accounts.user(ids.uid()).isEmpty())
+                .reduce((_, later) -> later);
+    }
+
+    /** Returns the ID for the user's own group: its earlier one, or else the same as the UID, or else any free one. */
+    private long newGid(HostAccounts accounts, long id, Optional<Former> former) {
+        if (former.isPresent()
+                && former.get().uid() == id
+                && accounts.group(former.get().gid()).isEmpty()) {
+            return former.get().gid();
+        }
+        boolean isUnused = accounts.group(id).isEmpty() && accounts.former().noneMatch(ids -> ids.gid() == id);
+        return isUnused ? id : accounts.freeId(system);
+    }
+
+    private String defaultShell(SettingFacts facts) {
+        if (system) {
+            return "/bin/false";
+        }
+        return facts.has("program", BASH) ? BASH : "/bin/sh";
+    }
+
+    /** A new account may find keys in an old home. They go if the block lists keys. */
+    private void warnOfOtherKeys(SettingChange change, AuthorizedKeys file) {
+        List<String> others = new ArrayList<>(file.present());
+        keys.ifPresent(others::removeAll);
+        if (keys.isPresent() && !others.isEmpty()) {
+            change.warn(
+                    SettingWarnings.EXISTING_KEYS_REMOVED,
+                    file.text().path() + " has " + Wording.count(others.size(), "other key") + ", which skep removes.",
+                    "To keep one, add it to \"keys\".");
+        }
     }
 
     private void checkIds(SettingChange change, HostAccounts accounts, long id, Optional<HostFile> home) {
@@ -357,13 +379,13 @@ record UserSetting(
             file.restore(change);
         }
         if (account.isPresent() && record.has(CREATED)) {
-            change.tell("the home directory stays");
+            change.describeRemoval("the home directory stays");
             delete(change, accounts, account.get());
         } else if (account.isPresent()) {
-            change.tell("the account stays, without what skep added");
+            change.describeRemoval("the account stays, without what skep added");
             new Memberships(change.facts(), user()).restore(change);
             if (record.has(SHELL)
-                    && !change.keeps(SHELL)
+                    && !change.ignores(SHELL)
                     && !record.text(SHELL).equals(account.get().shell())) {
                 setShell(change, record.text(SHELL));
             }
@@ -383,7 +405,7 @@ record UserSetting(
     }
 
     private void keepForLogin(SettingChange change, String effect) {
-        change.tell(effect + ", because skep logs in with it");
+        change.describeRemoval(effect + ", because skep logs in with it");
         change.warn(
                 SettingWarnings.REMOVED_USER_HAS_ACCESS,
                 "skep logs in as " + user() + ", so " + effect + ".",
@@ -397,16 +419,18 @@ record UserSetting(
         accounts.retire(change, user(), account.uid(), account.gid());
         change.run("delete_user", user());
         accounts.group(user()).ifPresent(group -> {
-            UndoRecord block = change.record(GroupSetting.recordOf(user()));
-            if (madeGroup && block.exists()) {
-                block.put(GroupSetting.CREATED);
+            UndoRecord groupBlock = change.record(GroupSetting.recordOf(user()));
+            if (madeGroup && groupBlock.exists()) {
+                // A group block has the group too, and deletes it when that block goes.
+                groupBlock.put(GroupSetting.CREATED);
             }
-            if (madeGroup
-                    && !block.exists()
-                    && !user().equals(GroupSetting.DOCKER)
-                    && accounts.usersOf(group, user()).isEmpty()) {
+            boolean isNeeded = groupBlock.exists()
+                    || user().equals(GroupSetting.DOCKER)
+                    || !accounts.usersOf(group, user()).isEmpty();
+            if (madeGroup && !isNeeded) {
                 change.run("delete_group", user());
             } else {
+                // Deleting the user may have taken its group along.
                 change.run("add_group", user(), group.gid());
             }
         });

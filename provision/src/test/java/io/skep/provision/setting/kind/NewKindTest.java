@@ -77,7 +77,7 @@ class NewKindTest {
 
         @Override
         public void remove(SettingChange change) {
-            change.tell("the earlier name is restored");
+            change.describeRemoval("the earlier name is restored");
             change.run("set_hostname", change.record().text("earlier"));
             change.record().close();
         }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param declared whether the topology is known to declare the setting
  * @param removed whether the topology is known to remove it
  */
-record KeptFields(List<String> names, boolean declared, boolean removed) {
+record IgnoredSettingFields(List<String> names, boolean declared, boolean removed) {
 
     static final String OUTPUT = "ignored";
 
@@ -31,9 +31,9 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
             .withHint(
                     "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it too.");
 
-    static KeptFields of(ReadContext context, RefreshTarget target) {
+    static IgnoredSettingFields of(ReadContext context, RefreshTarget target) {
         IgnoredParts ignored = context.cache().get(IgnoredParts.class).orElse(IgnoredParts.UNKNOWN);
-        return new KeptFields(
+        return new IgnoredSettingFields(
                 ignored.fields().getOrDefault(target.address(), in(target.outputs())),
                 ignored.fields().containsKey(target.address()),
                 ignored.removed().contains(target.address()));
@@ -42,7 +42,7 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
     /** A refresh-only plan has no desired specs, like a destroy, but removes nothing. */
     Phase phase(RefreshTarget target) {
         if (removed) {
-            return Phase.LEAVING;
+            return Phase.PLAN_OF_REMOVAL;
         }
         return target.desired().isEmpty() && declared ? Phase.REFRESH_ONLY : Phase.PLAN;
     }
