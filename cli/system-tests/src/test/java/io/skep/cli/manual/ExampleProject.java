@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.Main;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.scenarios.cluster.AdoptTest;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.compose.ShellWords;
 import java.io.ByteArrayInputStream;
@@ -88,6 +90,7 @@ final class ExampleProject implements AutoCloseable {
             case "write-on-host" -> fleet.write(words.get(1), words.get(2), words.get(3) + "\n");
             case "stop-engine" -> fleet.stopEngine(words.get(1));
             case "disconnect" -> fleet.cut(words.get(1), Duration.ofDays(365));
+            case "remove-labels" -> removeOwnershipLabels(words.get(1));
             case "lose" -> fleet.vanish(words.get(1));
             case "crash" -> fleet.swarms().forEach(swarm -> swarm.crashes(words.get(1), words.get(2)));
             default -> throw new AssertionError("There is no such step: " + step);
@@ -97,6 +100,14 @@ final class ExampleProject implements AutoCloseable {
     @Override
     public void close() {
         fleet.close();
+    }
+
+    private void removeOwnershipLabels(String manager) throws InterruptedException {
+        try {
+            AdoptTest.removeOwnershipLabels(fleet, manager);
+        } catch (RemoteException e) {
+            throw new AssertionError("cannot remove the labels through " + manager, e);
+        }
     }
 
     private void patch(String name, String before, String after) throws IOException {

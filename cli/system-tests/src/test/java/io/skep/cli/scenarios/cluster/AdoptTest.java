@@ -336,7 +336,7 @@ public class AdoptTest extends FleetFixture {
         return swarm().changes();
     }
 
-    static void removeOwnershipLabels(SimulatedWorld world, String manager)
+    public static void removeOwnershipLabels(SimulatedWorld world, String manager)
             throws RemoteException, InterruptedException {
         FakeSwarm swarm = world.swarms().iterator().next();
         for (String kind : List.of("nodes", "networks", "secrets", "configs", "services")) {

@@ -1,0 +1,4 @@
+service "web" {
+  image    = "nginx:1.27"
+  replicas = 3
+}
