@@ -134,7 +134,14 @@ public final class SwarmTypes {
                 new StackBlock());
     }
 
-    /** Returns the ordering rules and checks. The planner runs them by their stages. */
+    /**
+     * Returns the ordering rules and checks. The planner runs them by {@link OrderRule.Stage}, and each rule names its
+     * own stage.
+     *
+     * <p>No rule may rely on its position in this list. A rule that needs another's edges must have a later stage.
+     * Within a stage, the position decides only the order of the diagnostics, and which of two conflicting preferred
+     * edges is kept. A new rule can therefore go anywhere, best beside those on the same subject.
+     */
     public static List<OrderRule> rules() {
         return List.of(
                 new ForbidSwarmReplacement(),

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the hosts whose firewall a plan installs or changes, and no others, for the plan's {@link ClosedPorts}. */
+/**
+ * Finds the {@link ClosedPorts} of a plan. On each host whose firewall the plan installs or changes, it lists the
+ * listening ports, and keeps those that the old rules admit and the new rules do not.
+ */
 final class ClosedPortSurvey {
 
     /** Every firewall admits the replies of a DHCP server. */
@@ -37,7 +40,7 @@ final class ClosedPortSurvey {
         if (hosts.isEmpty()) {
             return Entries.NONE;
         }
-        // The server that takes another's place has no connection yet.
+        // A host that is replaced will be another machine, which cannot be read yet.
         changes.stream().filter(Change.Replace.class::isInstance).forEach(change -> hosts.remove(change.address()));
         hosts.removeIf(host -> !(context.observed(host) instanceof Observed.Present));
         Map<Address, Entries> firewalls = scope.desired().apply(FirewallType.KIND);
@@ -79,7 +82,7 @@ final class ClosedPortSurvey {
     private static SortedMap<FirewallPort, String> usersByPort(List<PortListener> listeners) {
         SortedMap<FirewallPort, String> users =
                 new TreeMap<>(Comparator.comparingInt(FirewallPort::first).thenComparing(FirewallPort::protocol));
-        // A container takes the place of the proxy that listens for it.
+        // Containers are listed last, so a container's name overwrites that of the docker-proxy on the same port.
         for (PortListener listener : listeners) {
             FirewallPort.parse(listener.ports())
                     .filter(_ -> !listener.isLoopback())
@@ -92,13 +95,16 @@ final class ClosedPortSurvey {
         return users;
     }
 
-    /** A table that is missing or was edited may let anything through. */
+    /**
+     * Returns the firewall's rules, or empty if its nftables table is missing or was edited, and so may let anything
+     * through.
+     */
     private static Optional<FirewallSpec> rulesInForce(Observed firewall) {
-        return firewall instanceof Observed.Present present
-                        && present.values().get(FirewallBlock.STATUS) instanceof Value.Text(String status)
-                        && !Set.of(FirewallType.NOT_LOADED, FirewallType.RULES_DIFFER)
-                                .contains(status)
-                ? Optional.of(FirewallSpec.of(present.values()))
-                : Optional.empty();
+        if (firewall instanceof Observed.Present present
+                && present.values().get(FirewallBlock.STATUS) instanceof Value.Text(String status)) {
+            boolean isIntact = !status.equals(FirewallType.NOT_LOADED) && !status.equals(FirewallType.RULES_DIFFER);
+            return isIntact ? Optional.of(FirewallSpec.of(present.values())) : Optional.empty();
+        }
+        return Optional.empty();
     }
 }

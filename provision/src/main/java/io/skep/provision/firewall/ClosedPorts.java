@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The ports of a host that are in use, and that other machines can reach before a plan but not after it.
+ * The ports in use on a host that a plan's firewall change closes to other machines. A plan stores them among its
+ * forecasts, and shows each with the program or container that listens on it.
  *
  * @param read false if the host was not read, so that any port which its firewall does not open may be affected
  */
@@ -36,7 +37,9 @@ public record ClosedPorts(Address host, boolean read, List<Use> uses) {
 
     private record Stored(String address, List<Use> uses) {}
 
-    /** Returns the hosts about which a plan has something to say. One for which it has no forecast was not read. */
+    /**
+     * Returns the hosts on which a plan closes ports in use. An affected host that has no forecast counts as unread.
+     */
     public static List<ClosedPorts> fromStored(Entries forecasts, PlanEffects effects) {
         Map<Address, ClosedPorts> stored = new HashMap<>();
         for (Stored entry : READER.read(forecasts).closedPorts()) {
@@ -49,7 +52,7 @@ public record ClosedPorts(Address host, boolean read, List<Use> uses) {
                 .toList();
     }
 
-    /** Groups single ports, in the order of their numbers, by what uses them. Neighbors become a range. */
+    /** Groups single ports by what uses them. Consecutive ports, such as 8000 and 8001, become a range. */
     static ClosedPorts of(Address host, SortedMap<FirewallPort, String> users) {
         Map<String, List<FirewallPort>> byUser = new LinkedHashMap<>();
         users.forEach((port, user) -> append(byUser.computeIfAbsent(user, _ -> new ArrayList<>()), port));

@@ -23,8 +23,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Says why a plan could not log in to an existing server on which it sets up an engine. A refusal is an error if the host is new to the state
- * and nothing in the plan can end it. All other such servers share one warning, because they may let skep in by the apply.
+ * Reports the existing servers on which a plan sets up an engine, but to which it could not log in.
+ *
+ * <p>It is an error if a server that is new to the state refuses the login, and nothing in the plan could change that.
+ * The other servers share one warning, because the login may work by the time of the apply. For example, the same plan
+ * may create the jump host.
  */
 public final class LoginCheck implements PlanCheck {
     private static final int MAX_NAMES = 5;
@@ -49,11 +52,13 @@ public final class LoginCheck implements PlanCheck {
                 continue;
             }
             boolean mayBeRepaired = changesProviderResources(context) || mayPrepareLogin(context, host);
-            if (values.isGeneric() && hasRefused(context, host) && !context.isStored(host) && !mayBeRepaired) {
+            boolean isRefusedForGood = hasRefused(context, host) && !context.isStored(host) && !mayBeRepaired;
+            if (values.isGeneric() && isRefusedForGood) {
                 diagnostics.add(Diagnostic.error(
                         "Cannot log in to a server", context.describe(host) + ": " + asSentence(cause.get())));
             } else if (values.isGeneric() || !mayBeRepaired) {
-                // It is usual for a provider's VM to answer only once its other resources exist.
+                // A provider's VM that may be repaired gets no warning: it often answers only once its other resources
+                // exist.
                 unread.put(host, cause.get());
             }
         }
@@ -82,7 +87,7 @@ public final class LoginCheck implements PlanCheck {
                 : Optional.empty();
     }
 
-    /** Such a resource may write a key file or authorize a key, and the host need not refer to it. */
+    /** Any provider's resource may write a key file or authorize a key, even if the host does not refer to it. */
     private static boolean changesProviderResources(PlanContext context) {
         return context.providerResources().stream().anyMatch(resource -> isChanged(context, resource));
     }

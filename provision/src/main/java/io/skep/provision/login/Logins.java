@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Collects the {@link ServerSurvey} from the connections that a refresh opens anyway. Thread-safe. */
+/**
+ * Notes two things while a refresh connects to the hosts: which servers refuse the login, and what hostname each
+ * existing server has. The result is a {@link ServerSurvey}, which costs no connection of its own. Thread-safe.
+ */
 public final class Logins {
     private static final String HOSTNAME_FILE = "/proc/sys/kernel/hostname";
 
@@ -38,13 +41,13 @@ public final class Logins {
 
     /** Returns the files that {@link #noteHostname} reads, so that they can be fetched with others. */
     public static List<String> hostnameFiles(ReadContext context, Address host) {
-        return namesItself(context.observed(host)) ? List.of(HOSTNAME_FILE) : List.of();
+        return keepsOwnHostname(context.observed(host)) ? List.of(HOSTNAME_FILE) : List.of();
     }
 
     /** Notes what a server calls itself, unless skep has named it. */
     public static void noteHostname(ReadContext context, Address host, ReadOnlyConnection snapshot)
             throws RemoteException, InterruptedException {
-        if (namesItself(context.observed(host))) {
+        if (keepsOwnHostname(context.observed(host))) {
             snapshot.download(HOSTNAME_FILE)
                     .map(content -> new String(content, StandardCharsets.UTF_8).strip())
                     .filter(name -> !name.isEmpty())
@@ -57,7 +60,7 @@ public final class Logins {
         return new ServerSurvey(findings.hostnames(), findings.refused());
     }
 
-    private static boolean namesItself(Observed host) {
+    private static boolean keepsOwnHostname(Observed host) {
         return host instanceof Observed.Present present
                 && HostOutputs.of(present.values()).isMadeElsewhere();
     }

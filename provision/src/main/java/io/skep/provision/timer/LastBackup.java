@@ -20,10 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Backs up a declared volume that goes with its host, once its services have let go of it.
+ * Backs up a declared volume one last time, before its host is destroyed or loses its engine. It runs after the
+ * volume's services have stopped.
  *
- * @param spec the spec of the backups, without its credentials, which the host has
- * @param required whether the machine is deleted, so that no old copy stays either
+ * @param address the backup resource
+ * @param target the volume's host
+ * @param spec the backup's spec, without the credentials, which the host already has
+ * @param required whether a failure stops the apply. That is so if the machine is deleted, because no old copy of the
+ *     data stays then.
  */
 public record LastBackup(Address address, Address target, Entries spec, boolean required) implements Step {
 
@@ -31,17 +35,20 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
     private static final Set<Value> WITH_DATA =
             Set.of(Values.text("active"), Values.text("inactive"), Values.text("outdated"));
 
-    /** Returns the step for a backup that is deleted, if the plan takes its volume's host out of the swarm and the data along. */
+    /**
+     * Returns the step for a backup that the plan deletes, if the volume and its host are destroyed too and the data
+     * can still be read.
+     */
     static Optional<Step> ifNeeded(Change.Delete delete, PlanContext context) {
         Address volume = delete.address().as(Kinds.VOLUME);
         Address host = OnHostType.hostOf(delete.address(), delete.before());
-        boolean isPossible = context.observed(delete.address()) instanceof Observed.Present
+        boolean hostHasData = context.observed(delete.address()) instanceof Observed.Present
                 && context.observed(volume) instanceof Observed.Present present
                 && WITH_DATA.contains(present.values().get(TimerType.STATUS))
                 && OnHostType.hostOf(volume, present.values()).equals(host);
         boolean hostLeaves =
                 isDestroyed(context.change(host)) || context.change(host.engine()) instanceof Change.Delete;
-        if (!isPossible || !hostLeaves || !isDestroyed(context.change(volume)) || context.erasesVolumes()) {
+        if (!hostHasData || !hostLeaves || !isDestroyed(context.change(volume)) || context.erasesVolumes()) {
             return Optional.empty();
         }
         return Optional.of(new LastBackup(

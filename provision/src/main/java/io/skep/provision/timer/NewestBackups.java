@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** Reads when the volumes that a plan takes away were last backed up. The credentials are those on their hosts. */
+/**
+ * Records in a plan when each volume that it removes was last backed up, so that the plan can show how much data is at
+ * stake. Each repository is read from the volume's host, which has the credentials. This check reports no diagnostics.
+ */
 public final class NewestBackups implements PlanCheck {
 
     private static final String KEY = "newest_backups";
@@ -72,34 +75,41 @@ public final class NewestBackups implements PlanCheck {
         return found.isEmpty() ? Entries.NONE : Entries.NONE.with(KEY, new Value.Items(found));
     }
 
-    /** The keys belong to the format of saved plans. */
+    /** Returns a {@link NewestBackup} as a plan stores it. The keys belong to the format of saved plans. */
     private static Optional<Value> read(ReadContext context, Address volume, PlanEffects effects)
             throws InterruptedException {
         Address backup = volume.as(Kinds.BACKUP);
         if (!(context.observed(backup) instanceof Observed.Present timer)) {
             return Optional.empty();
         }
-        String repository = BackupSpec.of(timer.values()).repository().known().orElse("");
-        Value server = effects.subjects(Effect.DeletesMachine.class).stream()
-                .filter(host -> serves(HostOutputs.of(context.outputs(host)), repository))
-                .findFirst()
-                .<Value>map(host -> Values.text(host.label()))
-                .orElse(Value.NOTHING);
-        Entries entry =
-                Entries.NONE.with("address", Values.text(volume.toString())).with("repository_host", server);
+        BackupSpec spec = BackupSpec.of(timer.values());
+        Entries entry = Entries.NONE
+                .with("address", Values.text(volume.toString()))
+                .with("repository_host", deletedRepositoryHost(context, spec, effects));
         try {
-            Optional<Instant> time = BackupRepository.on(
-                            context, BackupSpec.of(timer.values()), OnHostType.hostOf(backup, timer.values()))
+            Optional<Instant> time = BackupRepository.on(context, spec, OnHostType.hostOf(backup, timer.values()))
                     .snapshots(context)
                     .flatMap(listing -> Snapshot.newestGood(listing.own()))
                     .map(Snapshot::time);
-            return Optional.of(time.map(taken -> entry.with("time", Values.text(taken.toString()))
-                            .with("age", Values.text(ageOf(taken, context.now()))))
-                    .orElse(entry));
+            if (time.isEmpty()) {
+                return Optional.of(entry);
+            }
+            return Optional.of(entry.with("time", Values.text(time.get().toString()))
+                    .with("age", Values.text(ageOf(time.get(), context.now()))));
         } catch (RemoteException e) {
             context.progress("warning: the last backup of " + volume + " is not known: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Returns the name of a host that the plan deletes and that holds the repository, or nothing. */
+    private static Value deletedRepositoryHost(ReadContext context, BackupSpec spec, PlanEffects effects) {
+        String repository = spec.repository().known().orElse("");
+        return effects.subjects(Effect.DeletesMachine.class).stream()
+                .filter(host -> serves(HostOutputs.of(context.outputs(host)), repository))
+                .findFirst()
+                .<Value>map(host -> Values.text(host.label()))
+                .orElse(Value.NOTHING);
     }
 
     private static boolean serves(HostOutputs host, String repository) {

@@ -29,7 +29,10 @@ public record DoomedSnapshots(Address backup, boolean read, long total, List<Doo
 
     private record Stored(String address, long total, List<Doomed> doomed) {}
 
-    /** Returns the backups whose {@code keep} a plan shortens. One for which it has no forecast was not read. */
+    /**
+     * Returns an entry for each backup whose {@code keep} a plan shortens. A backup that has no forecast counts as
+     * unread.
+     */
     public static List<DoomedSnapshots> fromStored(Entries forecasts, PlanEffects effects) {
         Map<Address, DoomedSnapshots> stored = new HashMap<>();
         for (Stored entry : READER.read(forecasts).doomedSnapshots()) {
@@ -41,7 +44,7 @@ public record DoomedSnapshots(Address backup, boolean read, long total, List<Doo
                 .toList();
     }
 
-    /** Returns whether a snapshot that exists may go. */
+    /** Returns whether an existing snapshot may be removed. */
     public boolean isLoss() {
         return !read || !doomed.isEmpty();
     }

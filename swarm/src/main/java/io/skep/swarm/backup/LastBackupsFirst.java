@@ -17,8 +17,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Guarantee 23: a volume's last backup comes after its services have let go of it, so that it has every write. It comes before all else
- * that the plan destroys, because any host, mount or service may be what serves the repository.
+ * Orders the last backup of a volume whose host is destroyed (guarantee 23). The backup comes after the volume's
+ * services are removed, so that it has every write. It comes before everything else that the plan destroys, because any
+ * host, mount or service may be what serves the repository.
+ *
+ * <p>For example, {@code skep destroy} removes the service {@code db}, then backs up its volume, and only then removes
+ * the volume, the service {@code minio} that holds the repository, and the hosts.
  */
 public final class LastBackupsFirst implements OrderRule {
 
@@ -46,6 +50,10 @@ public final class LastBackupsFirst implements OrderRule {
         return List.of();
     }
 
+    /**
+     * Puts a backup before the removal of its volume and its machine, and after the services that stop using the
+     * volume.
+     */
     private static void orderAroundVolume(StepGraph graph, PlanContext context, Node backup) {
         Address volume = backup.step().address().as(Kinds.VOLUME);
         LocalVolumeSpec before = LocalVolumeSpec.before(context, volume).orElseThrow();

@@ -24,7 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the repositories of the backups whose {@code keep} a plan shortens, and no others, for its {@link DoomedSnapshots}. */
+/**
+ * Works out which snapshots a shorter {@code keep} will remove, so that the plan can list them as
+ * {@link DoomedSnapshots}. It reads a repository only if the plan shortens its backup's {@code keep}, and reports no
+ * diagnostics.
+ */
 public final class RetentionSurvey implements PlanCheck {
 
     @Override
@@ -50,6 +54,10 @@ public final class RetentionSurvey implements PlanCheck {
         return DoomedSnapshots.toStored(found);
     }
 
+    /**
+     * Compares what the next backup would remove under the old and the new {@code keep}. Only the volume's present
+     * series counts, because {@code keep} leaves the snapshots of earlier volumes alone.
+     */
     private static DoomedSnapshots read(ReadContext context, Address backup, Retention before, BackupSpec after)
             throws RemoteException, InterruptedException {
         Address volume = backup.as(Kinds.VOLUME);

@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Fits the address pool and the MTU of a swarm that is about to be initialized to its hosts.
+ * Chooses the address pool and the MTU of a swarm that is about to be initialized, so that they fit its hosts'
+ * networks. For example, hosts in 10.0.0.0/16 collide with Docker's default pool of 10.0.0.0/8, so the swarm gets
+ * 10.128.0.0/9.
  *
  * @param first the network of the host that initializes the swarm
  * @param peers the networks of some of the other nodes
@@ -32,10 +34,16 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
     private static final String PEERS = "peer_hosts";
     private static final String FIXED_SUBNETS = "fixed_subnets";
 
-    /** The nodes of a large swarm share a few networks. Each is still checked when it joins. */
+    /**
+     * A sample is enough, because the nodes of a large swarm share a few networks. Every node is still checked when it
+     * joins.
+     */
     private static final int MAX_PEERS = 8;
 
-    /** Returns the swarm's spec for {@link InitSwarm}, with what only the plan knows about the rest of the topology. */
+    /**
+     * Adds to the spec for {@link InitSwarm} what the step cannot find out itself: other hosts to read, and the subnets
+     * that the topology's networks have chosen.
+     */
     static Entries withSurroundings(Entries spec, Address firstHost, PlanContext context) {
         List<String> peers = context.desiredAddresses(Kinds.NODE).stream()
                 .map(Address::host)

@@ -61,6 +61,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
     }
 
+    /** Searches the hosts for a local volume's data, and reports the first of four cases that applies. */
     private static Observed readLocal(ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         VolumeOutputs stored = VolumeOutputs.of(target.outputs());
@@ -73,51 +74,61 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 .map(LocalVolumeSpec::hostAddress)
                 .toList();
         VolumeLocation location = VolumeLocation.find(context, name, stored, configured);
+        Address ownHost = configured.getFirst();
+        boolean hasHadData = stored.generation() > 0;
+
         if (location.newest().isPresent()) {
-            VolumeCopy copy = location.newest().get();
-            boolean outdated = !location.gates().contains(copy.host())
-                    && location.gates().stream().anyMatch(host -> VolumeLocation.isGone(context, host));
-            Observed.Present present = present(
-                    target,
-                    copy.host(),
-                    name,
-                    location.isActive() ? Status.ACTIVE : outdated ? Status.OUTDATED : Status.INACTIVE,
-                    VolumeOutputs.toStored(
-                            context,
-                            copy,
-                            Objects.requireNonNull(location.answers().get(copy))));
-            return location.isUnkept()
-                    ? new Observed.Present(
-                            present.values().with(LocalVolumeSpec.KEEPER, Values.text("missing")), present.outputs())
-                    : present;
+            return observeNewestCopy(context, target, name, location);
         } else if (!location.failures().isEmpty()) {
-            // The plan may be the way to give that host up.
+            // If the topology names another host than the silent one, this plan may be the way to give the silent one
+            // up.
             Address silent = location.failures().firstKey();
-            return target.desired().isPresent() && !silent.equals(configured.getFirst()) && stored.generation() > 0
+            boolean movesAway = target.desired().isPresent() && !silent.equals(ownHost) && hasHadData;
+            return movesAway
                     ? present(target, silent, name, Status.UNREACHABLE, target.outputs())
                     : new Observed.Unreachable(
                             String.join("; ", location.failures().values()));
-        } else if (stored.generation() > 0) {
+        } else if (hasHadData) {
             return present(target, stored.holderAddress().orElseThrow(), name, Status.LOST, target.outputs());
         }
-        for (Map.Entry<VolumeCopy, VolumeCopy.Answer> answer :
-                location.answers().entrySet()) {
-            if (answer.getKey().host().equals(configured.getFirst())
-                    && answer.getValue().has("driver")) {
-                Optional<String> driver = answer.getValue().otherDriver();
-                return driver.isPresent()
-                        ? new Observed.Foreign(
-                                answer.getKey() + " has the driver " + driver.get(),
-                                NextStep.manual(
-                                        "Only a plain local volume can be declared with a host. Remove the block."))
-                        : target.desired().isEmpty()
-                                ? new Observed.Absent()
-                                : present(
-                                        target,
-                                        configured.getFirst(),
-                                        name,
-                                        Status.UNDECLARED,
-                                        VolumeOutputs.named(name));
+        return observeUndeclared(target, name, location, ownHost);
+    }
+
+    /** Describes a volume whose data a host has. */
+    private static Observed observeNewestCopy(
+            ReadContext context, RefreshTarget target, String name, VolumeLocation location) {
+        VolumeCopy copy = location.newest().orElseThrow();
+        Entries outputs = VolumeOutputs.toStored(
+                context, copy, Objects.requireNonNull(location.answers().get(copy)));
+        Observed.Present present = present(target, copy.host(), name, statusOf(context, location, copy), outputs);
+        return location.isUnkept()
+                ? new Observed.Present(
+                        present.values().with(LocalVolumeSpec.KEEPER, Values.text("missing")), present.outputs())
+                : present;
+    }
+
+    private static Status statusOf(ReadContext context, VolumeLocation location, VolumeCopy newest) {
+        if (location.isActive()) {
+            return Status.ACTIVE;
+        }
+        boolean wasLastUsedOnLostHost = !location.gates().contains(newest.host())
+                && location.gates().stream().anyMatch(host -> VolumeLocation.isGone(context, host));
+        return wasLastUsedOnLostHost ? Status.OUTDATED : Status.INACTIVE;
+    }
+
+    /** Describes a volume that skep has not created yet. Its host may have a Docker volume of the same name. */
+    private static Observed observeUndeclared(
+            RefreshTarget target, String name, VolumeLocation location, Address host) {
+        for (Map.Entry<VolumeCopy, VolumeCopy.Answer> entry : location.answers().entrySet()) {
+            VolumeCopy copy = entry.getKey();
+            VolumeCopy.Answer answer = entry.getValue();
+            boolean existsOnHost = copy.host().equals(host) && answer.has("driver");
+            if (existsOnHost && answer.otherDriver().isPresent()) {
+                return new Observed.Foreign(
+                        copy + " has the driver " + answer.otherDriver().get(),
+                        NextStep.manual("Only a plain local volume can be declared with a host. Remove the block."));
+            } else if (existsOnHost && target.desired().isPresent()) {
+                return present(target, host, name, Status.UNDECLARED, VolumeOutputs.named(name));
             }
         }
         return new Observed.Absent();
@@ -125,7 +136,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
 
     private static Observed.Present present(
             RefreshTarget target, Address host, String name, Status status, Entries outputs) {
-        // A reference has two spellings.
+        // A reference to a host has two spellings. Using that of the spec avoids a difference in the plan.
         Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
                 .filter(spec -> LocalVolumeSpec.ifLocal(spec)
                         .map(LocalVolumeSpec::hostAddress)
@@ -173,33 +184,37 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 .toList();
     }
 
-    /** A node that joins again has lost the gate, and a host that is replaced the data. */
+    /**
+     * Updates a volume whose host is replaced, which loses the data. Also updates one whose node joins again, which
+     * loses the label that lets the volume's services run there.
+     */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
         Optional<Address> host = LocalVolumeSpec.ifLocal(desired).map(LocalVolumeSpec::hostAddress);
-        boolean recreated = dependency instanceof Change.Replace
-                || (dependency instanceof Change.Create && dependency.address().is(Kinds.NODE));
-        return recreated
-                        && host.filter(own -> own.equals(dependency.address())
-                                        || own.node().equals(dependency.address()))
-                                .isPresent()
-                ? List.of(new Difference(
-                        Kinds.HOST,
-                        Values.text(host.get().label()),
-                        Values.text(host.get().label()
-                                + (dependency.address().is(Kinds.HOST) ? " (replaced)" : " (joins the swarm)")),
-                        false))
-                : List.of();
+        if (host.isEmpty()) {
+            return List.of();
+        }
+        boolean isReplaced = dependency instanceof Change.Replace;
+        boolean hostIsReplaced = dependency.address().equals(host.get()) && isReplaced;
+        boolean nodeJoins =
+                dependency.address().equals(host.get().node()) && (isReplaced || dependency instanceof Change.Create);
+        if (!hostIsReplaced && !nodeJoins) {
+            return List.of();
+        }
+        String label = host.get().label();
+        String event = hostIsReplaced ? " (replaced)" : " (joins the swarm)";
+        return List.of(new Difference(Kinds.HOST, Values.text(label), Values.text(label + event), false));
     }
 
     /** {@link VolumesAroundHosts} orders the steps around those of a host that leaves. */
     @Override
     public boolean waitsFor(Change dependency) {
-        return !(Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)
-                        .contains(dependency.address().kind())
-                && (dependency instanceof Change.Replace
-                        || dependency instanceof Change.Delete
-                        || dependency instanceof Change.Forget));
+        boolean isPartOfHost = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)
+                .contains(dependency.address().kind());
+        boolean leaves = dependency instanceof Change.Replace
+                || dependency instanceof Change.Delete
+                || dependency instanceof Change.Forget;
+        return !(isPartOfHost && leaves);
     }
 
     @Override
@@ -212,18 +227,23 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return isLocal(update.after()) ? localSteps(update.address(), context) : super.updateSteps(update, context);
     }
 
+    /**
+     * Returns whether a plan fills a volume from a snapshot, because its data is lost or it is new and its repository
+     * has one.
+     */
     static boolean isRestored(PlanContext context, Address volume) {
-        return (context.change(volume) instanceof Change.Update || context.change(volume) instanceof Change.Create)
-                && context.spec(volume.as(Kinds.BACKUP)).isPresent()
-                && (VolumeRoutes.isLost(context, volume)
-                        || (maySucceedAnother(context, volume)
-                                && VolumeSurvey.of(context)
-                                        .newestSnapshot(volume)
-                                        .isPresent()));
+        Change change = context.change(volume);
+        boolean hasBackups = context.spec(volume.as(Kinds.BACKUP)).isPresent();
+        if (!hasBackups || !(change instanceof Change.Update || change instanceof Change.Create)) {
+            return false;
+        }
+        return VolumeRoutes.isLost(context, volume)
+                || (mayInheritSnapshots(context, volume)
+                        && VolumeSurvey.of(context).newestSnapshot(volume).isPresent());
     }
 
     /** Returns whether a plan creates a volume with backups, as in a rebuilt cluster, and the user has not asked for an empty one. */
-    private static boolean maySucceedAnother(PlanContext context, Address volume) {
+    private static boolean mayInheritSnapshots(PlanContext context, Address volume) {
         return context.change(volume) instanceof Change.Create
                 && LocalVolumeSpec.before(context, volume).isEmpty()
                 && context.spec(volume.as(Kinds.BACKUP)).isPresent()
@@ -231,6 +251,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 && EarlierData.returningCopy(context, volume).isEmpty();
     }
 
+    /**
+     * Returns the steps that give a local volume its data: from an old copy, from a snapshot, or from wherever it is
+     * now.
+     */
     private static List<Step> localSteps(Address volume, PlanContext context) {
         VolumeRoutes routes = new VolumeRoutes(context);
         Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
@@ -239,27 +263,37 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
             Step rename = new RestoreOldCopy(volume, copy.host(), copy.volume(), copy.host(), copy.name(), false);
             return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
                     .toList();
-        } else if (!isRestored(context, volume)) {
-            return routes.steps(volume).stream()
-                    .map(step -> step instanceof PlaceVolume place
-                                    && maySucceedAnother(context, volume)
-                                    && !VolumeSurvey.of(context).hasSnapshots(volume)
-                            ? place.unlessBackedUp(backupToCheck(context, volume))
-                            : step)
-                    .toList();
+        } else if (isRestored(context, volume)) {
+            return List.of(restoreStep(volume, routes, context));
         }
+        return routes.steps(volume).stream()
+                .map(step -> withBackupCheck(step, volume, context))
+                .toList();
+    }
+
+    private static Step restoreStep(Address volume, VolumeRoutes routes, PlanContext context) {
         VolumeRoutes.Group group = routes.groupOf(volume);
-        return List.of(new RestoreVolume(
-                volume,
-                group.legs().getLast().to(),
-                context.spec(volume.as(Kinds.BACKUP))
-                        .orElseThrow()
-                        .with(RestoreVolume.UNAWAITED, Values.texts(routes.unawaited(group))),
-                VolumeSurvey.of(context)
-                        .newestSnapshot(volume)
-                        .map(Snapshot::id)
-                        .orElse(Snapshot.LATEST),
-                RestoreVolume.LOST));
+        Entries backup = context.spec(volume.as(Kinds.BACKUP))
+                .orElseThrow()
+                .with(RestoreVolume.UNAWAITED, Values.texts(routes.unawaited(group)));
+        String snapshot = VolumeSurvey.of(context)
+                .newestSnapshot(volume)
+                .map(Snapshot::id)
+                .orElse(Snapshot.LATEST);
+        return new RestoreVolume(volume, group.legs().getLast().to(), backup, snapshot, RestoreVolume.LOST);
+    }
+
+    /**
+     * If the plan has seen no snapshots of a new volume, the step that creates the volume looks in the repository
+     * again.
+     */
+    private static Step withBackupCheck(Step step, Address volume, PlanContext context) {
+        if (step instanceof PlaceVolume place
+                && mayInheritSnapshots(context, volume)
+                && !VolumeSurvey.of(context).hasSnapshots(volume)) {
+            return place.unlessBackedUp(backupToCheck(context, volume));
+        }
+        return step;
     }
 
     /** If the plan could not read the repository, the step also looks for snapshots under other names. */
@@ -286,9 +320,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                     new RemoveLocalVolume(volume, host, before.name(), true));
         }
         String cause = causeOfRemoval(context, volume, host).word();
-        return List.of(
-                new RetireVolume(volume, host, before.name(), false, cause),
-                new RetireVolume(volume, host, before.name(), true, cause));
+        return RetireVolume.steps(volume, host, before.name(), cause);
     }
 
     private static OldCopy.Cause causeOfRemoval(PlanContext context, Address volume, Address host) {

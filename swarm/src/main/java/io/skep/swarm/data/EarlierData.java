@@ -23,8 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds what a volume that a plan creates may have held before, outside its own snapshots: an old copy, the snapshots of another name,
- * or a volume that the same plan removes. Has no side effects.
+ * Finds data that a new volume may have held before, so that a plan does not silently start it empty. The volume's own
+ * snapshots are handled by {@link DeclaredVolumeType}. This class covers three other cases, and has no side effects:
+ *
+ * <ul>
+ *   <li>The volume's block was removed and is added again, and the host has kept an {@link OldCopy}.
+ *   <li>The repository has snapshots under another name, as after the volume or the topology was renamed.
+ *   <li>The same plan removes a volume that is mounted at the same path, as when a block gets a new label.
+ * </ul>
  */
 final class EarlierData {
 
@@ -37,21 +43,27 @@ final class EarlierData {
     }
 
     /**
-     * Returns the old copy that a new volume gets back, if no snapshot is newer. That is the copy of a block that was removed and is added
-     * again. After a destroy, a volume without snapshots starts empty, and any other takes its copy instead of an older snapshot.
+     * Returns the old copy that a new volume gets back. It must be on the volume's host, and no snapshot may be newer.
      */
     static Optional<OldCopy> returningCopy(PlanContext context, Address volume) {
-        return context.spec(volume)
-                .flatMap(LocalVolumeSpec::ifLocal)
-                .filter(spec -> isNew(context, volume) && !VolumeRoutes.leaves(context, spec.hostAddress()))
-                .flatMap(spec -> newestCopy(context, volume, spec)
-                        .filter(copy -> copy.host().equals(spec.hostAddress())))
-                .filter(copy -> switch (copy.cause()) {
-                    case REMOVED -> true;
-                    case DESTROYED ->
-                        VolumeSurvey.of(context).newestSnapshot(volume).isPresent();
-                    case OTHER -> false;
-                });
+        Optional<LocalVolumeSpec> spec = context.spec(volume).flatMap(LocalVolumeSpec::ifLocal);
+        if (spec.isEmpty()
+                || !isNew(context, volume)
+                || VolumeRoutes.leaves(context, spec.get().hostAddress())) {
+            return Optional.empty();
+        }
+        return newestCopy(context, volume, spec.get())
+                .filter(copy -> copy.host().equals(spec.get().hostAddress()))
+                .filter(copy -> returnsAfter(copy.cause(), context, volume));
+    }
+
+    private static boolean returnsAfter(OldCopy.Cause cause, PlanContext context, Address volume) {
+        return switch (cause) {
+            case REMOVED -> true;
+            // After a destroy, a volume starts empty unless it has snapshots. If it has, the copy is the newer data.
+            case DESTROYED -> VolumeSurvey.of(context).newestSnapshot(volume).isPresent();
+            case OTHER -> false;
+        };
     }
 
     /** Returns a volume's newest old copy on any host, unless its newest good snapshot is later. */
@@ -85,10 +97,8 @@ final class EarlierData {
         List<Diagnostic> found = new ArrayList<>();
         describeUnusedCopy(context, volume, spec).ifPresent(found::add);
         if (!survey.hasSnapshots(volume)) {
-            describeOtherNames(
-                            spec.name(),
-                            survey.possiblyRenamed(volume, spec.name(), declaredNames(context)),
-                            survey.time())
+            List<SnapshotListing.Other> others = survey.possiblyRenamed(volume, spec.name(), declaredNames(context));
+            describeOtherNames(spec.name(), others, survey.time())
                     .ifPresent(text -> found.add(VolumeWarnings.SNAPSHOTS_OF_OTHER_NAME.about(volume, text + ".")));
         }
         return found;
@@ -138,10 +148,8 @@ final class EarlierData {
                 .collect(Collectors.toSet());
         return LocalVolumeSpec.desired(context).entrySet().stream()
                 .filter(volume -> startsEmpty(context, volume.getKey()))
-                .filter(volume -> context.desiredAddresses(Kinds.SERVICE).stream()
-                        .map(service -> ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
-                        .flatMap(service -> targetsOf(service, volume.getValue().name()))
-                        .anyMatch(targets::contains))
+                .filter(volume ->
+                        plannedTargets(context, volume.getValue().name()).anyMatch(targets::contains))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .map(successor -> VolumeWarnings.VOLUME_RENAMED
@@ -160,6 +168,13 @@ final class EarlierData {
         return isNew(context, volume)
                 && returningCopy(context, volume).isEmpty()
                 && !DeclaredVolumeType.isRestored(context, volume);
+    }
+
+    /** Returns the paths at which the services mount a volume after the plan. */
+    private static Stream<String> plannedTargets(PlanContext context, String volume) {
+        return context.desiredAddresses(Kinds.SERVICE).stream()
+                .map(service -> ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
+                .flatMap(service -> targetsOf(service, volume));
     }
 
     private static Stream<String> targetsOf(ServiceSpec service, String name) {

@@ -36,7 +36,10 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
         }
     }
 
-    /** Orders copies by their time. */
+    /**
+     * Orders copies from oldest to newest. The length comes first, because a simulated host numbers its copies: 9 is
+     * before 10.
+     */
     public static final Comparator<OldCopy> BY_TIME =
             Comparator.comparingInt((OldCopy copy) -> copy.stamp().length()).thenComparing(OldCopy::stamp);
 
@@ -48,7 +51,9 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
         return in(host, VolumeCopy.on(context, host, "all").readOldCopies(context));
     }
 
-    /** Returns the old copies that a host has named in an answer. */
+    /**
+     * Parses the old copies in the output of the host's volume script. Each has a line with its name, size and cause.
+     */
     static List<OldCopy> in(Address host, VolumeCopy.Answer answer) {
         return answer.all("copy").stream()
                 .map(line -> line.split(" ", 3))

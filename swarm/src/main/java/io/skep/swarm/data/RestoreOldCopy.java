@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Gives a volume the data of an {@link OldCopy}, by renaming the copy. What the volume held becomes an old copy in turn.
+ * Gives a volume the data of an {@link OldCopy}, by renaming the copy. The volume's present data becomes an old copy in
+ * turn, so nothing is lost.
  *
- * @param host the volume's host, to which the data is moved if the copy is on another
- * @param inPlace false for a volume that is not in the state. The copy then only gets its name, and an apply takes it over.
+ * @param host the volume's host, to which the data is moved if the copy is on another host
+ * @param copy the name of the old copy, such as {@code db.old-20250101-120000}
+ * @param inPlace true if the volume is in the state, so that its services must stop for the exchange. If false, the
+ *     copy is only renamed, and a later step or apply takes it over.
  */
 public record RestoreOldCopy(Address address, Address host, String name, Address copyHost, String copy, boolean inPlace)
         implements Step {
@@ -53,7 +56,11 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
         return VolumeLocation.find(context, address, name, host).requireKnown(name);
     }
 
-    /** The data continues the volume's present series, so that its next snapshot is the one that a restore takes. */
+    /**
+     * Stops the volume's services and exchanges its data for the copy. If that fails, the services start again on the
+     * former data. The copy continues the volume's present series of snapshots, so that a later restore takes its next
+     * snapshot.
+     */
     private void swap(ApplyContext context, VolumeCopy revived) throws RemoteException, InterruptedException {
         VolumeLocation location = find(context);
         VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));

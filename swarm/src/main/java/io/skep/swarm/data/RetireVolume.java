@@ -13,12 +13,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Takes a declared volume out of use on a host that stays, in two steps. The first stops its tasks and records that the data is given
- * up, so that an interrupted removal is not taken for a loss. The second makes the data an {@link OldCopy}.
+ * Takes a declared volume out of use on a host that stays. This takes two steps. The first stops the volume's tasks and
+ * records that the data is given up, so that an interrupted removal is not mistaken for a loss. The second renames the
+ * volume to an {@link OldCopy}.
  *
- * @param cause the word for an {@link OldCopy.Cause}
+ * @param rename false for the first step, and true for the second
+ * @param cause an {@link OldCopy.Cause}, in lower case
  */
 public record RetireVolume(Address address, Address host, String name, boolean rename, String cause) implements Step {
+
+    static List<Step> steps(Address volume, Address host, String name, String cause) {
+        Step release = new RetireVolume(volume, host, name, false, cause);
+        Step keepAsOldCopy = new RetireVolume(volume, host, name, true, cause);
+        return List.of(release, keepAsOldCopy);
+    }
 
     @Override
     public Address target() {
@@ -47,9 +55,8 @@ public record RetireVolume(Address address, Address host, String name, boolean r
             try {
                 copy.get().giveUp(context, cause);
             } catch (RemoteException failure) {
-                throw String.valueOf(failure.getMessage())
-                                .toLowerCase(Locale.ROOT)
-                                .contains("no space left")
+                String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+                throw message.contains("no space left")
                         ? failure.advising(NextStep.manual(
                                 "Free some space on " + host.label() + ", or add -erase-volumes to keep no old copy."))
                         : failure;

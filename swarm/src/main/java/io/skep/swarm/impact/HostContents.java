@@ -42,10 +42,6 @@ public record HostContents(
     public static final HostContents NONE =
             new HostContents(false, List.of(), Collections.emptySortedSet(), List.of(), Optional.empty());
 
-    private static final String SERVICE_LABEL = "com.docker.swarm.service.name";
-    private static final Set<String> HELPER_LABELS = Set.of("io.skep.keeper", "io.skep.drill");
-    private static final Set<String> NOT_RUNNING = Set.of("created", "exited", "dead", "removing");
-
     /**
      * A container that someone started outside any swarm.
      *
@@ -68,12 +64,12 @@ public record HostContents(
     public static HostContents read(ReadContext context, Address host, EngineReader engine, boolean withVolumes)
             throws RemoteException, InterruptedException {
         EngineInfo info = engine.info();
-        List<JsonNode> tasks = new ArrayList<>();
+        List<ListedContainer> tasks = new ArrayList<>();
         List<OwnersContainer> containers = new ArrayList<>();
-        for (JsonNode listed : engine.list(ApiPath.to("/containers/json").with("all", "true"))) {
-            if (listed.path("Labels").has(SERVICE_LABEL)) {
+        for (ListedContainer listed : ListedContainer.listAll(engine)) {
+            if (listed.isTask()) {
                 tasks.add(listed);
-            } else if (!isSkeps(context, host, listed)) {
+            } else if (listed.isStandalone(context, host)) {
                 inspect(engine, listed).ifPresent(containers::add);
             }
         }
@@ -89,21 +85,11 @@ public record HostContents(
                 otherSwarm);
     }
 
-    /** An imported container of a legacy swarm has no labels, and is known by its ID. */
-    private static boolean isSkeps(ReadContext context, Address host, JsonNode listed) {
-        JsonNode labels = listed.path("Labels");
-        return HELPER_LABELS.stream().anyMatch(labels::has)
-                || OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty()
-                || context.outputs(host.as(Kinds.LEGACY_SWARM))
-                        .entries()
-                        .containsValue(Values.text(listed.path("Id").asString("")));
-    }
-
-    private static Optional<OwnersContainer> inspect(EngineReader engine, JsonNode listed)
+    private static Optional<OwnersContainer> inspect(EngineReader engine, ListedContainer listed)
             throws RemoteException, InterruptedException {
-        String id = listed.path("Id").asString("");
-        String name = nameOf(listed);
-        if (!runs(listed)) {
+        String id = listed.id();
+        String name = listed.name();
+        if (!listed.isRunning()) {
             return Optional.of(new OwnersContainer(id, name, false, "", false, false));
         }
         return engine.find(ApiPath.to("/containers", id, "json"))
@@ -116,31 +102,15 @@ public record HostContents(
                         container.at("/NetworkSettings/Networks").valueStream().anyMatch(HostContents::isOfSwarm)));
     }
 
-    /** A swarm gives its networks IDs of 25 characters, and an engine gives its own 64. */
+    /** Tells a swarm's network from a local one by its ID, which has 25 characters instead of 64. */
     private static boolean isOfSwarm(JsonNode attachment) {
         return attachment.path("NetworkID").asString("").length() == 25;
     }
 
-    /** A legacy link gives a container further names, such as {@code /web/db}. */
-    static String nameOf(JsonNode listed) {
-        return listed.path("Names")
-                .valueStream()
-                .map(each -> each.asString("").replaceFirst("^/", ""))
-                .filter(each -> !each.contains("/"))
-                .findFirst()
-                .orElse(listed.path("Id").asString(""));
-    }
-
-    /** Returns whether a listed container is neither a task nor skep's own. */
-    static boolean isOwners(ReadContext context, Address host, JsonNode listed) {
-        return !listed.path("Labels").has(SERVICE_LABEL) && !isSkeps(context, host, listed);
-    }
-
-    static boolean runs(JsonNode listed) {
-        return !NOT_RUNNING.contains(listed.path("State").asString(""));
-    }
-
-    /** A locked or broken member does not tell its ID, so it counts as the node that the host is known to have. */
+    /**
+     * Returns whether the engine is a swarm node that the state does not have. A locked or broken node does not report
+     * its ID, so it is taken to be the host's node in the state, if there is one.
+     */
     private static boolean isUnmanagedNode(ReadContext context, Address host, EngineInfo info) {
         if (info.nodeState().equals("inactive")) {
             return false;
@@ -150,13 +120,13 @@ public record HostContents(
                 : !NodeOutputs.stored(context, host.node()).hasId(info.nodeId());
     }
 
-    private static OtherSwarm otherSwarm(EngineInfo info, List<JsonNode> tasks) {
+    private static OtherSwarm otherSwarm(EngineInfo info, List<ListedContainer> tasks) {
         return new OtherSwarm(
                 info.isManager(),
                 info.swarm().labels().path(Ownership.TOPOLOGY_LABEL).stringValueOpt(),
                 tasks.stream()
-                        .filter(HostContents::runs)
-                        .map(task -> task.path("Labels").path(SERVICE_LABEL).asString(""))
+                        .filter(ListedContainer::isRunning)
+                        .map(ListedContainer::serviceName)
                         .distinct()
                         .sorted()
                         .toList());
@@ -168,10 +138,11 @@ public record HostContents(
                 .toList();
     }
 
-    private static List<String> unowned(ReadContext context, List<SwarmVolume> volumes, List<JsonNode> ownTasks) {
+    /** Returns the names of the volumes that skep did not create or declare, and that none of these tasks mounts. */
+    private static List<String> unowned(
+            ReadContext context, List<SwarmVolume> volumes, List<ListedContainer> ownTasks) {
         Set<String> accountedFor = new HashSet<>();
-        ownTasks.forEach(task -> task.path("Mounts")
-                .forEach(mount -> accountedFor.add(mount.path("Name").asString(""))));
+        ownTasks.forEach(task -> accountedFor.addAll(task.volumeNames()));
         context.outputs(Kinds.VOLUME)
                 .values()
                 .forEach(outputs -> Values.textOf(outputs, "name").ifPresent(accountedFor::add));

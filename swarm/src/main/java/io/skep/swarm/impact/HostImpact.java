@@ -22,10 +22,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a plan may do to the things on one host that are not its resources.
+ * What a plan may do to things on one host that skep does not manage: standalone containers, volumes, and the tasks of
+ * another swarm. For example, an engine upgrade restarts a container from {@code docker run}, and removes one from
+ * {@code docker run --rm}.
+ *
+ * <p>A plan stores this among its forecasts, so that it can be shown without reading the host again.
  *
  * @param read false if the host's engine was not read, so that anything on it may be affected
- * @param volumes the local volumes that go with the machine or the engine, and that skep does not own
+ * @param volumes the local volumes that are lost with the machine or the engine, and that skep does not own
+ * @param otherSwarm present if the engine is a node that this topology does not manage
  */
 public record HostImpact(
         Address host,
@@ -67,7 +72,7 @@ public record HostImpact(
         volumes = List.copyOf(volumes);
     }
 
-    /** Returns the hosts on which these effects reach further than the tasks of this topology's swarm. */
+    /** Returns the hosts whose engine goes down, whose machine is deleted, or whose node leaves the swarm. */
     static SortedSet<Address> affectedHosts(PlanEffects effects) {
         SortedSet<Address> hosts = effects.subjects(Effect.EngineDown.class);
         hosts.addAll(effects.subjects(Effect.DeletesMachine.class));
@@ -75,7 +80,10 @@ public record HostImpact(
         return hosts;
     }
 
-    /** Returns the hosts about which a plan has something to say. One for which it has no forecast was not read. */
+    /**
+     * Returns the impacts in a plan's forecasts, without the empty ones. An affected host that has no forecast counts
+     * as unread.
+     */
     public static List<HostImpact> fromStored(Entries forecasts, PlanEffects effects) {
         Map<Address, HostImpact> stored = new HashMap<>();
         READER.read(forecasts).hosts().stream()
@@ -126,7 +134,10 @@ public record HostImpact(
         } else if (container.onOverlay() && effects.has(host.node(), Effect.EndsMembership.class)) {
             return Optional.of(ContainerFate.DISCONNECT);
         }
-        return stops ? Optional.of(poweredOff ? ContainerFate.STOP : ContainerFate.RESTART) : Optional.empty();
+        if (!stops) {
+            return Optional.empty();
+        }
+        return Optional.of(poweredOff ? ContainerFate.STOP : ContainerFate.RESTART);
     }
 
     /** Returns the names of the containers whose fate passes a test. */
@@ -137,7 +148,10 @@ public record HostImpact(
                 .toList();
     }
 
-    /** Returns the losses that an earlier forecast lacks. One that could not read the host has allowed for anything. */
+    /**
+     * Returns the losses that an earlier forecast did not list. There are none if that forecast could not read the
+     * host, because it then warned that anything may be lost.
+     */
     List<String> lossesBeyond(HostImpact earlier) {
         return earlier.read
                 ? losses().stream()

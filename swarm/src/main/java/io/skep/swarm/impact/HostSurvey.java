@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the hosts that a plan interrupts, and no others, for the plan's {@link HostImpact}. */
+/**
+ * Lists the containers and volumes on the hosts that a plan interrupts, and works out each one's {@link HostImpact}.
+ */
 final class HostSurvey {
 
     private static final String LIVE_RESTORE = "live-restore";
@@ -62,14 +64,18 @@ final class HostSurvey {
         }
         try {
             HostContents contents = HostContents.read(context, host, HostEngines.reader(context, host), losesEngine);
-            return HostImpact.of(host, contents, effects, contents.liveRestore() && !mayEndLiveRestore(host.engine()));
+            boolean containersSurviveRestart = contents.liveRestore() && !mayEndLiveRestore(host.engine());
+            return HostImpact.of(host, contents, effects, containersSurviveRestart);
         } catch (RemoteException e) {
             context.progress("warning: the containers on " + host.label() + " were not listed: " + ErrorText.of(e));
             return HostImpact.unread(host);
         }
     }
 
-    /** An engine that starts without live restore stops the containers that outlasted its predecessor. */
+    /**
+     * Returns whether the plan may turn {@code live-restore} off. The engine then stops the running containers when it
+     * starts again.
+     */
     private boolean mayEndLiveRestore(Address engine) {
         return switch (changes.getOrDefault(engine, new Change.NoOp(engine))) {
             case Change.NoOp _, Change.Forget _ -> false;

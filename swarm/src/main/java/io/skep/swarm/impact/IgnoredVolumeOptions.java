@@ -18,15 +18,21 @@ import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.SwarmVolume;
 import io.skep.swarm.warning.VolumeWarnings;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns of a change of a mount's volume driver or options that would have no effect. An engine uses those only to create a volume, and
- * gives a task the one of that name which it already has.
+ * Warns of a change to a mount's volume driver or options that would have no effect. An engine uses those only to
+ * create a volume. If it already has a volume of that name, the task gets the existing one.
+ *
+ * <p>For example, a mount of the NFS volume {@code uploads} gets a new server address. On each node that has run the
+ * service before, the new tasks still use the old server.
  */
 public final class IgnoredVolumeOptions implements PlanCheck {
     private static final int MAX_NAMES = 5;
@@ -87,16 +93,16 @@ public final class IgnoredVolumeOptions implements PlanCheck {
         }
         List<VolumesOfHost> hosts =
                 FanOut.map(HostSurvey.withEngines(context, changes), scope.parallelism(), host -> read(context, host));
-        List<Mismatch> found = redefinitions.stream()
-                .map(wanted -> new Mismatch(
-                        wanted.service(),
-                        wanted.name(),
-                        hosts.stream()
-                                .filter(host -> host.contradicts(wanted))
-                                .map(VolumesOfHost::host)
-                                .toList()))
-                .filter(mismatch -> !mismatch.hosts().isEmpty())
-                .toList();
+        List<Mismatch> found = new ArrayList<>();
+        for (Redefinition wanted : redefinitions) {
+            List<Address> outdated = hosts.stream()
+                    .filter(host -> host.contradicts(wanted))
+                    .map(VolumesOfHost::host)
+                    .toList();
+            if (!outdated.isEmpty()) {
+                found.add(new Mismatch(wanted.service(), wanted.name(), outdated));
+            }
+        }
         return found.isEmpty() ? Optional.empty() : Optional.of(new Mismatches(found));
     }
 
@@ -118,21 +124,25 @@ public final class IgnoredVolumeOptions implements PlanCheck {
     }
 
     private static Stream<Redefinition> redefinitions(Address service, Entries before, Entries after) {
-        List<ServiceSpec.Mount> former = ServiceSpec.of(before).mounts();
-        return ServiceSpec.of(after).mounts().stream()
-                .filter(mount -> mount.type().equals("volume") && mount.rawSource() instanceof Value.Text)
-                .flatMap(mount -> {
-                    String name = mount.source().get();
-                    Optional<Definition> previous = former.stream()
-                            .filter(earlier -> earlier.source().is(name))
-                            .findFirst()
-                            .flatMap(Definition::of);
-                    return Definition.of(mount)
-                            .filter(next -> !next.equals(previous.orElse(Definition.PLAIN)))
-                            .map(next -> new Redefinition(service, name, next))
-                            .stream();
-                })
-                .distinct();
+        ServiceSpec former = ServiceSpec.of(before);
+        Set<Redefinition> found = new LinkedHashSet<>();
+        for (ServiceSpec.Mount mount : ServiceSpec.of(after).mounts()) {
+            if (mount.type().equals("volume") && mount.rawSource() instanceof Value.Text) {
+                String name = mount.source().get();
+                Definition.of(mount)
+                        .filter(next -> !next.equals(definitionIn(former, name)))
+                        .ifPresent(next -> found.add(new Redefinition(service, name, next)));
+            }
+        }
+        return found.stream();
+    }
+
+    private static Definition definitionIn(ServiceSpec service, String volume) {
+        return service.mounts().stream()
+                .filter(mount -> mount.source().is(volume))
+                .findFirst()
+                .flatMap(Definition::of)
+                .orElse(Definition.PLAIN);
     }
 
     private static VolumesOfHost read(ReadContext context, Address host) throws InterruptedException {

@@ -6,23 +6,15 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.remote.CommandResult;
-import io.skep.plans.remote.PortListener;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ErrorText;
+import io.skep.plans.warning.WarningType;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.network.NetworkType;
-import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -35,52 +27,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
- * Warns if a plan begins to use data, a port or a network name that is in use outside the swarm, as when a Compose project moves
- * into it. Swarm knows nothing of a node's programs, standalone containers and local networks. Sharing can be meant, so the only
- * plan that is refused is one with a task that can start on no node.
+ * Warns if a plan begins to use data, a port or a network name that is already in use outside the swarm. Swarm itself
+ * knows nothing of a node's programs, standalone containers and local networks.
+ *
+ * <p>For example, a Compose project moves into the swarm while its containers still run. The new database service would
+ * write to the same volume as the old container, and the new web service would publish the same port.
+ *
+ * <p>Sharing can be intended, so these are warnings. The plan is refused only if a port leaves a service's tasks no
+ * node to start on.
  */
 public final class StandaloneCollisions implements PlanCheck {
     private static final int MAX_NAMES = 5;
 
-    /**
-     * A running container that is no task.
-     *
-     * @param written the names of the volumes and the paths of the bind mounts that it can write to
-     * @param ports the published ports, such as {@code 80/tcp}
-     */
-    private record Standalone(Address host, String name, Set<String> written, Set<String> ports) {
-        static Standalone of(Address host, JsonNode listed) {
-            return new Standalone(
-                    host,
-                    HostContents.nameOf(listed),
-                    listed.path("Mounts")
-                            .valueStream()
-                            .filter(mount -> mount.path("RW").asBoolean(false))
-                            .map(mount -> mount.path(
-                                            mount.path("Type").asString("").equals("bind") ? "Source" : "Name")
-                                    .asString(""))
-                            .collect(Collectors.toSet()),
-                    listed.path("Ports")
-                            .valueStream()
-                            .map(port -> port.path("PublicPort").asLong(0) + "/"
-                                    + port.path("Type").asString(""))
-                            .collect(Collectors.toSet()));
-        }
-    }
-
-    private record Neighbors(Address host, List<Standalone> containers, List<String> networks, List<PortHolder> ports) {
-        boolean isEmpty() {
-            return containers.isEmpty() && networks.isEmpty() && ports.isEmpty();
-        }
-    }
-
-    /** What the plan makes it necessary to look for. */
-    private record Sought(boolean containers, List<String> networks, Set<String> ports) {}
-
-    private record NeighborsByHost(List<Neighbors> hosts) {}
+    private record UsageSurvey(List<HostUsage> hosts) {}
 
     /** The local data that a service begins to write to, and the ports that it begins to publish. */
     private record NewUse(Address service, ServiceSpec spec, List<String> written, List<ServiceSpec.Port> ports) {
@@ -97,19 +58,25 @@ public final class StandaloneCollisions implements PlanCheck {
         }
 
         private static Optional<NewUse> between(Address service, Entries before, Entries after) {
-            Entries inUse = whileRunning(before);
+            Entries former = whileRunning(before);
             ServiceSpec spec = ServiceSpec.of(whileRunning(after));
-            List<String> written = LocalVolumes.unmountedBy(spec, ServiceSpec.of(inUse)).names().stream()
-                    .filter(source -> spec.mounts().stream()
-                            .anyMatch(mount -> mount.source().is(source)
-                                    && !mount.readOnly().is(true)))
-                    .toList();
+            List<String> newSources =
+                    LocalVolumes.unmountedBy(spec, ServiceSpec.of(former)).names();
+            List<String> written =
+                    newSources.stream().filter(source -> writesTo(spec, source)).toList();
             List<ServiceSpec.Port> ports = ServiceSpec.plainPorts(whileRunning(after)).stream()
                     .filter(port -> port.published().known().orElse(0L) > 0)
-                    .filter(Predicate.not(ServiceSpec.plainPorts(inUse)::contains))
+                    .filter(Predicate.not(ServiceSpec.plainPorts(former)::contains))
                     .toList();
-            return Optional.of(new NewUse(service, spec, written, ports))
-                    .filter(_ -> !written.isEmpty() || !ports.isEmpty());
+            return written.isEmpty() && ports.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new NewUse(service, spec, written, ports));
+        }
+
+        private static boolean writesTo(ServiceSpec spec, String source) {
+            return spec.mounts().stream()
+                    .anyMatch(mount ->
+                            mount.source().is(source) && !mount.readOnly().is(true));
         }
 
         /** A service that is scaled to 0 uses nothing. */
@@ -135,20 +102,18 @@ public final class StandaloneCollisions implements PlanCheck {
                 .flatMap(use -> use.ports().stream())
                 .map(StandaloneCollisions::published)
                 .collect(Collectors.toSet());
-        Sought sought = new Sought(!uses.isEmpty(), networks, ports);
+        HostUsage.Query query = new HostUsage.Query(!uses.isEmpty(), networks, ports);
         Set<Address> withEngines = Set.copyOf(HostSurvey.withEngines(context, changes));
         SortedSet<Address> hosts = new TreeSet<>(withEngines);
         if (!ports.isEmpty()) {
             hosts.addAll(joiningServers(context, changes));
         }
-        List<Neighbors> found = FanOut.map(
-                        List.copyOf(hosts),
-                        scope.parallelism(),
-                        host -> read(context, host, withEngines.contains(host), sought))
-                .stream()
-                .filter(host -> !host.isEmpty())
-                .toList();
-        return found.isEmpty() ? Optional.empty() : Optional.of(new NeighborsByHost(found));
+        List<HostUsage> usages = FanOut.map(
+                List.copyOf(hosts),
+                scope.parallelism(),
+                host -> HostUsage.read(context, host, withEngines.contains(host) ? query : query.onlyPorts()));
+        List<HostUsage> found = usages.stream().filter(host -> !host.isEmpty()).toList();
+        return found.isEmpty() ? Optional.empty() : Optional.of(new UsageSurvey(found));
     }
 
     private static boolean createsNetwork(Change change) {
@@ -173,76 +138,10 @@ public final class StandaloneCollisions implements PlanCheck {
         return port.published().get() + "/" + port.protocol().get();
     }
 
-    private static Neighbors read(ReadContext context, Address host, boolean hasEngine, Sought sought)
-            throws InterruptedException {
-        List<JsonNode> running = new ArrayList<>();
-        List<String> networks = new ArrayList<>();
-        try {
-            if (hasEngine) {
-                EngineReader engine = HostEngines.reader(context, host);
-                if (sought.containers()) {
-                    engine.list(ApiPath.to("/containers/json")).stream()
-                            .filter(HostContents::runs)
-                            .forEach(running::add);
-                }
-                if (!sought.networks().isEmpty()) {
-                    SwarmNetwork.listLocal(engine).stream()
-                            .map(SwarmNetwork::name)
-                            .filter(sought.networks()::contains)
-                            .forEach(networks::add);
-                }
-            }
-        } catch (RemoteException e) {
-            context.progress(
-                    "warning: the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
-        }
-        List<Standalone> containers = running.stream()
-                .filter(listed -> HostContents.isOwners(context, host, listed))
-                .map(listed -> Standalone.of(host, listed))
-                .toList();
-        List<PortHolder> ports = new ArrayList<>();
-        containers.forEach(container -> container.ports().stream()
-                .filter(sought.ports()::contains)
-                .forEach(port -> ports.add(
-                        new PortHolder(host, port, "container " + container.name(), Optional.empty(), true))));
-        if (!sought.ports().isEmpty()) {
-            // A task on the host's network looks like any other program, and the plan may be about to replace it.
-            boolean mayBeTask = running.stream()
-                    .anyMatch(listed ->
-                            listed.at("/HostConfig/NetworkMode").asString("").equals("host")
-                                    && !HostContents.isOwners(context, host, listed));
-            ports.addAll(readPrograms(context, host, sought.ports(), mayBeTask));
-        }
-        return new Neighbors(host, containers, networks, ports);
-    }
-
-    /** A program on the loopback address counts too, because a published port is bound on all addresses. */
-    private static List<PortHolder> readPrograms(
-            ReadContext context, Address host, Set<String> ports, boolean mayBeTask) throws InterruptedException {
-        try {
-            CommandResult result = context.connectReadOnly(host).query(PortListener.COMMAND);
-            if (!result.isSuccess() && result.stdout().isBlank()) {
-                throw new RemoteException(result.stderr().strip(), false);
-            }
-            return PortListener.parse(result.stdout()).stream()
-                    .filter(listener -> !listener.isDockers() && ports.contains(listener.ports()))
-                    .map(listener -> new PortHolder(
-                            host,
-                            listener.ports(),
-                            listener.user(),
-                            listener.program(),
-                            listener.isIpv4() && listener.program().isPresent() && !mayBeTask))
-                    .toList();
-        } catch (RemoteException | UserError e) {
-            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
-            return List.of();
-        }
-    }
-
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
-        context.survey(NeighborsByHost.class).ifPresent(found -> {
+        context.survey(UsageSurvey.class).ifPresent(found -> {
             PlannedSwarm swarm = new PlannedSwarm(context);
             context.desiredAddresses(Kinds.SERVICE).stream()
                     .flatMap(service -> NewUse.of(context.change(service)).stream())
@@ -254,32 +153,27 @@ public final class StandaloneCollisions implements PlanCheck {
         return warnings;
     }
 
-    private static List<Diagnostic> serviceWarnings(PlannedSwarm swarm, NeighborsByHost found, NewUse use) {
+    private static List<Diagnostic> serviceWarnings(PlannedSwarm swarm, UsageSurvey found, NewUse use) {
         Placement placement = swarm.placementOf(use.spec());
-        List<Neighbors> besideTasks = onNodes(swarm, found, node -> node.mayReceive(placement));
-        String service = swarm.context().describe(use.service());
+        List<HostUsage> taskHosts = onNodes(swarm, found, node -> node.mayReceive(placement));
         List<Diagnostic> warnings = new ArrayList<>();
         for (String source : use.written()) {
-            describe(besideTasks, container -> container.written().contains(source))
-                    .ifPresent(
-                            containers -> warnings.add(
-                                    StackWarnings.CONTAINER_SHARES_DATA
-                                            .about(
-                                                    use.service(),
-                                                    service + " will write to " + new LocalVolumes(List.of(source))
-                                                            + ", and so does " + containers
-                                                            + ". Two database servers on one directory corrupt it.")
-                                            .withHint(
-                                                    "Unless they are made to share it, remove the container before you apply, with"
-                                                            + " `docker compose down` or `docker rm -f`. Both keep a named volume, unless given -v.")));
+            List<String> writers = taskHosts.stream()
+                    .flatMap(host -> host.writersOf(source).stream())
+                    .sorted()
+                    .toList();
+            if (!writers.isEmpty()) {
+                warnings.add(sharedData(swarm.context(), use.service(), source, writers));
+            }
         }
         for (ServiceSpec.Port port : use.ports()) {
-            List<PortHolder> holders = (port.isHostMode() ? besideTasks : onNodes(swarm, found, _ -> true))
-                    .stream()
-                            .flatMap(host -> host.ports().stream())
-                            .filter(holder -> holder.port().equals(published(port))
-                                    && !holder.isStoppedBefore(use.service(), swarm.context()))
-                            .toList();
+            // The routing mesh binds a port on every node.
+            List<HostUsage> hosts = port.isHostMode() ? taskHosts : onNodes(swarm, found, _ -> true);
+            List<PortHolder> holders = hosts.stream()
+                    .flatMap(host -> host.ports().stream())
+                    .filter(holder -> holder.port().equals(published(port)))
+                    .filter(holder -> !holder.isStoppedBefore(use.service(), swarm.context()))
+                    .toList();
             if (!holders.isEmpty()) {
                 warnings.add(portConflict(swarm, use, port, holders));
             }
@@ -287,38 +181,40 @@ public final class StandaloneCollisions implements PlanCheck {
         return warnings;
     }
 
+    private static Diagnostic sharedData(PlanContext context, Address service, String source, List<String> writers) {
+        String detail =
+                context.describe(service) + " will write to " + new LocalVolumes(List.of(source)) + ", and so does "
+                        + Wording.list(writers, MAX_NAMES) + ". Two database servers on one directory corrupt it.";
+        return StackWarnings.CONTAINER_SHARES_DATA
+                .about(service, detail)
+                .withHint("Unless they are made to share it, remove the container before you apply, with"
+                        + " `docker compose down` or `docker rm -f`. Both keep a named volume, unless given -v.");
+    }
+
     private static Diagnostic portConflict(
             PlannedSwarm swarm, NewUse use, ServiceSpec.Port port, List<PortHolder> holders) {
+        List<String> users =
+                holders.stream().map(PortHolder::describe).distinct().sorted().toList();
         String conflict = swarm.context().describe(use.service()) + " will publish " + published(port)
                 + ", which is in use by "
-                + Wording.list(
-                        holders.stream()
-                                .map(PortHolder::describe)
-                                .distinct()
-                                .sorted()
-                                .toList(),
-                        MAX_NAMES) + ". ";
+                + Wording.list(users, MAX_NAMES) + ". ";
         boolean onlyContainers =
                 holders.stream().allMatch(holder -> holder.program().isEmpty());
         String remedy = onlyContainers
                 ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
                 : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
                         + " and enabled = false that the service depends_on. If you still need it, move it or the service to another port or host.";
-        if (port.isHostMode() && takeEveryNode(swarm, use, holders)) {
+        if (port.isHostMode() && blockEveryNode(swarm, use, holders)) {
             return Diagnostic.error("Port is in use", conflict + "Its tasks can start on no node.")
                     .with(List.of(NextStep.manual(remedy)));
         }
-        return (onlyContainers ? StackWarnings.CONTAINER_USES_PORT : StackWarnings.PROGRAM_USES_PORT)
-                .about(
-                        use.service(),
-                        conflict
-                                + (port.isHostMode()
-                                        ? "A task cannot start there."
-                                        : "Only one of them gets the traffic there."))
-                .withHint(remedy);
+        WarningType type = onlyContainers ? StackWarnings.CONTAINER_USES_PORT : StackWarnings.PROGRAM_USES_PORT;
+        String consequence =
+                port.isHostMode() ? "A task cannot start there." : "Only one of them gets the traffic there.";
+        return type.about(use.service(), conflict + consequence).withHint(remedy);
     }
 
-    private static boolean takeEveryNode(PlannedSwarm swarm, NewUse use, List<PortHolder> holders) {
+    private static boolean blockEveryNode(PlannedSwarm swarm, NewUse use, List<PortHolder> holders) {
         Set<Address> taken = holders.stream()
                 .filter(holder -> holder.blocksTasks() && !holder.mayBeStoppedBy(swarm.context()))
                 .map(PortHolder::host)
@@ -329,7 +225,7 @@ public final class StandaloneCollisions implements PlanCheck {
                 .allMatch(node -> taken.contains(node.address().host()));
     }
 
-    private static Optional<Diagnostic> networkWarning(PlannedSwarm swarm, NeighborsByHost found, Address network) {
+    private static Optional<Diagnostic> networkWarning(PlannedSwarm swarm, UsageSurvey found, Address network) {
         String name = ObjectNames.dockerName(network);
         List<String> hosts = onNodes(swarm, found, _ -> true).stream()
                 .filter(host -> host.networks().contains(name))
@@ -348,7 +244,7 @@ public final class StandaloneCollisions implements PlanCheck {
     }
 
     /** Returns what is on the hosts that are nodes after the plan, keep their machines and pass a test. */
-    private static List<Neighbors> onNodes(PlannedSwarm swarm, NeighborsByHost found, Predicate<PlannedNode> test) {
+    private static List<HostUsage> onNodes(PlannedSwarm swarm, UsageSurvey found, Predicate<PlannedNode> test) {
         Set<Address> hosts = swarm.nodes().stream()
                 .filter(node -> node.after().isPresent() && !node.hostDestroyed() && test.test(node))
                 .map(node -> node.address().host())
@@ -356,16 +252,5 @@ public final class StandaloneCollisions implements PlanCheck {
         return found.hosts().stream()
                 .filter(host -> hosts.contains(host.host()))
                 .toList();
-    }
-
-    private static Optional<String> describe(List<Neighbors> hosts, Predicate<Standalone> test) {
-        List<String> names = hosts.stream()
-                .flatMap(host -> host.containers().stream())
-                .filter(test)
-                .map(container -> "container " + container.name() + " on "
-                        + container.host().label())
-                .sorted()
-                .toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of(Wording.list(names, MAX_NAMES));
     }
 }

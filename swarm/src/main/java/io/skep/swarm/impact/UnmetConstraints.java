@@ -17,7 +17,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains why no node meets a service's constraints after a plan, by what the nodes have instead. */
+/**
+ * Explains why no node will meet a service's constraints, by showing what the nodes have instead. For example: "no node
+ * meets node.labels.disk == ssd; the nodes' labels are disk=hdd".
+ */
 record UnmetConstraints(PlannedSwarm swarm) {
     private static final int MAX_NAMES = 5;
     private static final String LABEL_PREFIX = "node.labels.";
@@ -54,17 +57,19 @@ record UnmetConstraints(PlannedSwarm swarm) {
         return "no node meets " + constraint + (aboutLabel && !hasSensitiveNode() ? "; " + labels() : "");
     }
 
-    /** A constraint that has the name of a host in the topology means that host. */
+    /**
+     * Says what the nodes' hostnames are. If the constraint has the name of a host in the topology, the user probably
+     * means that host, so only its hostname is shown.
+     */
     private String hostnames(String expected) {
         List<PlannedNode> remaining =
                 swarm.nodes().stream().filter(node -> node.after().isPresent()).toList();
+        List<String> all = remaining.stream().map(this::describeHostname).toList();
         return remaining.stream()
                 .filter(node -> nameOf(node).equalsIgnoreCase(expected))
                 .findFirst()
                 .map(node -> "host " + nameOf(node) + " calls itself " + hostnameOf(node))
-                .orElseGet(() -> "the nodes call themselves "
-                        + Wording.list(
-                                remaining.stream().map(this::describeHostname).toList(), MAX_NAMES));
+                .orElse("the nodes call themselves " + Wording.list(all, MAX_NAMES));
     }
 
     private String describeHostname(PlannedNode node) {

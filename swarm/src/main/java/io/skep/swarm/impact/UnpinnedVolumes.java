@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 
 /**
  * Warns when a plan creates a service whose only task keeps data in a local volume, and nothing ties that task to one
- * node. A constraint on anything but the role is taken to do so, since only its author knows which nodes it will match.
+ * node. If the task moves, it starts with an empty volume.
+ *
+ * <p>A constraint on anything but {@code node.role} counts as a tie, because only its author knows which nodes it will
+ * match.
  */
 public final class UnpinnedVolumes implements PlanCheck {
     /** The end of a name that says that the data can be made again. */
@@ -58,7 +61,7 @@ public final class UnpinnedVolumes implements PlanCheck {
                 .toList();
     }
 
-    /** Several replicas have a volume each, so their author cannot be counting on one. */
+    /** A service with several replicas has a volume on each node, so its author cannot be relying on a single copy. */
     private static boolean hasOneTask(ServiceSpec service) {
         return !service.mode().isGlobal()
                 && !service.mode().isJob()
@@ -85,7 +88,10 @@ public final class UnpinnedVolumes implements PlanCheck {
                         + ".");
     }
 
-    /** Returns the block to paste. It refers to a stack's own volume by its key. */
+    /**
+     * Returns a {@code volume} block for the user to paste. For the volume {@code shop_db} of the stack {@code shop},
+     * that is {@code volume "db"} with {@code name = stack.shop.volumes.db.name}.
+     */
     private static String declaration(String name, Optional<String> stack) {
         Optional<String> owner = stack.filter(label -> name.startsWith(label + "_"));
         String key = owner.map(label -> name.substring(label.length() + 1)).orElse(name);

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Explains a host that is in a swarm which the state does not know. The advice that loses nothing comes first. */
+/**
+ * Explains a host that is in a swarm which the state does not know, and says what to do. Usually another state manages
+ * that swarm, so the advice to use that state comes before the advice to leave the swarm.
+ */
 public final class ForeignSwarm {
     private static final String ADD_STACK =
             "in its directory, run `skep init -compose=FILE -site=DOMAIN=SERVICE:PORT`, and apply there.";
@@ -37,7 +40,10 @@ public final class ForeignSwarm {
         return new Observed.Foreign(node.label() + " is in " + swarm + " (" + membership.describeState() + ")", steps);
     }
 
-    /** A topology's name may come from its directory, so another name does not rule out a clone. */
+    /**
+     * A topology's default name is that of its directory, so even a swarm with another name may belong to a copy of
+     * this topology.
+     */
     private static String firstAdvice(Optional<String> owner, String topology) {
         if (owner.isPresent() && !owner.get().equals(topology)) {
             return "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
@@ -49,7 +55,10 @@ public final class ForeignSwarm {
                 + " Continue only if no such state exists.";
     }
 
-    /** Returns the topology in the swarm's labels. Only a manager has them, so a worker's are asked if the topology has any. */
+    /**
+     * Returns the name of the topology in the swarm's labels. Only a manager has those labels. For a worker, skep asks
+     * one of its managers, if that manager is a host of this topology.
+     */
     private static Optional<String> owner(ReadContext context, Membership membership) throws InterruptedException {
         if (membership.isManager()) {
             return labeledOwner(context, membership);

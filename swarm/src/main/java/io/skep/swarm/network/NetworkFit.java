@@ -14,7 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares the overlay networks of an existing swarm with a host that is one of its nodes, or is about to be. */
+/**
+ * Checks that the overlay networks of an existing swarm work on a host that is a node, or is about to join. A network
+ * does not fit if its MTU is larger than that of the host's link, or if its subnet overlaps addresses that the host
+ * uses.
+ */
 public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
 
     /** An overlap with this many of the subnets that the swarm allocates next is imminent. */
@@ -33,7 +37,10 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                         .toList());
     }
 
-    /** Returns whether a network with the swarm's defaults might not fit, which is known without listing the networks. */
+    /**
+     * Returns whether the full check is needed: the host has a small MTU, or uses addresses from the swarm's pool. This
+     * saves listing the networks for most hosts.
+     */
     public static boolean isInDoubt(SwarmView swarm, HostLinks host, String address) {
         return Math.min(host.mtuAt(address), host.outboundMtu()) < USUAL_MTU
                 || parse(swarm.addressPools())
@@ -101,6 +108,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                                 + ingressAdvice(overlapping)));
     }
 
+    /** Looks for an overlap with the subnets that the swarm will give to its next networks. */
     private Optional<Misfit> checkNextSubnets(HostLinks host) {
         List<Cidr> allocated = subnetsOf(overlays);
         List<Cidr> next = parse(swarm.addressPools())

@@ -15,7 +15,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The MTU that new overlay networks get unless the topology states one. It is in no spec, so it is never a difference in a plan.
+ * Chooses the MTU of a new overlay network if the topology states none. The swarm has a label with the smallest MTU of
+ * any node that has joined, and new networks get that MTU. For example, once a host with a WireGuard link has joined,
+ * they get 1420.
+ *
+ * <p>The chosen MTU is no part of a network's spec, so it never shows as a difference in a plan.
  */
 public final class OverlayMtu {
 
@@ -54,16 +58,20 @@ public final class OverlayMtu {
             Managers.execute(
                     context,
                     manager -> manager.updateSpec(
-                            ApiPath.to("/swarm"),
-                            ApiPath.to("/swarm/update"),
-                            spec -> record(
-                                    spec,
-                                    Math.min(
-                                            mtu, recordedIn(spec.path("Labels")).orElse(mtu)))));
+                            ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> recordUnlessLower(spec, mtu)));
         }
     }
 
-    /** Returns the MTU for a new network. A swarm without the label may be older than the label, so a manager is measured. */
+    /** Another node may have lowered the label since the swarm was read. */
+    private static ObjectNode recordUnlessLower(ObjectNode spec, int mtu) {
+        int recorded = recordedIn(spec.path("Labels")).orElse(mtu);
+        return record(spec, Math.min(mtu, recorded));
+    }
+
+    /**
+     * Returns the MTU for a new network. If the swarm has no label, as when an earlier release created it, a manager's
+     * link is measured.
+     */
     static int forNewNetwork(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> manager = Managers.require(context);
         if (manager.isEmpty()) {

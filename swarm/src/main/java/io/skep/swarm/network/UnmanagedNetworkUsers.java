@@ -79,54 +79,57 @@ public final class UnmanagedNetworkUsers implements PlanCheck {
         SortedMap<Address, Users> users = new TreeMap<>();
         for (Address network : networks) {
             String id = ObjectOutputs.storedId(context, network).orElse("");
-            users.put(
-                    network,
-                    new Users(
-                            services.stream()
-                                    .filter(service -> !service.isLabeledBy(context.ownership())
-                                            && service.template().networkIds().contains(id))
-                                    .map(SwarmService::name)
-                                    .sorted()
-                                    .toList(),
-                            attachments.stream()
-                                    .filter(task -> task.runsAsDesired()
-                                            && !task.addressesOn(id).isEmpty())
-                                    .map(task -> task.attachedContainerId()
-                                            .substring(
-                                                    0,
-                                                    Math.min(
-                                                            SHORT_ID,
-                                                            task.attachedContainerId()
-                                                                    .length())))
-                                    .sorted()
-                                    .toList()));
+            List<String> serviceNames = services.stream()
+                    .filter(service -> !service.isLabeledBy(context.ownership()))
+                    .filter(service -> service.template().networkIds().contains(id))
+                    .map(SwarmService::name)
+                    .sorted()
+                    .toList();
+            List<String> containerIds = attachments.stream()
+                    .filter(task ->
+                            task.runsAsDesired() && !task.addressesOn(id).isEmpty())
+                    .map(task -> shortId(task.attachedContainerId()))
+                    .sorted()
+                    .toList();
+            users.put(network, new Users(serviceNames, containerIds));
         }
         return new UsersByNetwork(users);
+    }
+
+    private static String shortId(String id) {
+        return id.substring(0, Math.min(SHORT_ID, id.length()));
     }
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
         context.survey(UnreadUsers.class).map(UnreadUsers::warning).ifPresent(diagnostics::add);
-        context.survey(UsersByNetwork.class)
-                .ifPresent(found -> found.users().forEach((network, users) -> {
-                    List<String> others = others(users, context);
-                    if (!others.isEmpty()) {
-                        diagnostics.add(
-                                Diagnostic.error(
-                                                "Network is in use outside the topology",
-                                                "This plan replaces " + context.describe(network)
-                                                        + ", which is also used by " + Wording.list(others, MAX_LISTED)
-                                                        + ". They would be cut off from the topology's services, and the old network could not be removed.")
-                                        .withHint(
-                                                "Take them off the network first, with `docker service update --network-rm` or `docker network disconnect`, and"
-                                                        + " attach them to the new one afterward. Or import the services, so that skep moves them too."));
-                    }
-                }));
+        SortedMap<Address, Users> found =
+                context.survey(UsersByNetwork.class).map(UsersByNetwork::users).orElseGet(TreeMap::new);
+        found.forEach((network, users) -> {
+            List<String> others = others(users, context);
+            if (!others.isEmpty()) {
+                diagnostics.add(refusal(context, network, others));
+            }
+        });
         return diagnostics;
     }
 
-    /** An imported service has no labels. What the Docker provider has may move in this plan too, but skep cannot tell which that is. */
+    private static Diagnostic refusal(PlanContext context, Address network, List<String> others) {
+        String detail = "This plan replaces " + context.describe(network) + ", which is also used by "
+                + Wording.list(others, MAX_LISTED)
+                + ". They would be cut off from the topology's services, and the old network could not be removed.";
+        return Diagnostic.error("Network is in use outside the topology", detail)
+                .withHint("Take them off the network first, with `docker service update --network-rm` or"
+                        + " `docker network disconnect`, and attach them to the new one afterward."
+                        + " Or import the services, so that skep moves them too.");
+    }
+
+    /**
+     * Describes the users that this plan does not move to the new network. An imported service has no labels, so it is
+     * recognized by its name. If the plan changes resources of Terraform's Docker provider, any user may be one of
+     * those, so none is reported.
+     */
     private static List<String> others(Users users, PlanContext context) {
         if (context.providerResources().stream()
                 .anyMatch(resource ->

@@ -33,23 +33,23 @@ final class JoiningHostNetworks {
     private JoiningHostNetworks() {}
 
     static List<Diagnostic> check(Plan plan, ReadContext context) throws InterruptedException {
-        Set<Address> changed = plan.changes().stream()
+        Set<Address> createdOrDestroyed = plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp || change instanceof Change.Update))
                 .map(Change::address)
                 .collect(Collectors.toSet());
         List<JoinNode> joins = plan.steps().stream()
                 .map(PlannedStep::step)
                 .flatMap(step -> step instanceof JoinNode join ? Stream.of(join) : Stream.empty())
-                .filter(join -> !changed.contains(join.host()) && isRunning(context, join.host()))
+                .filter(join -> !createdOrDestroyed.contains(join.host()) && isRunning(context, join.host()))
                 .toList();
         if (joins.isEmpty()
-                || changed.contains(Cluster.ADDRESS)
+                || createdOrDestroyed.contains(Cluster.ADDRESS)
                 || !(Managers.find(context) instanceof Managers.SearchResult.Reached manager)) {
             return List.of();
         }
         try {
             NetworkFit remaining = withoutReplaced(
-                    NetworkFit.read(manager.engine(), manager.membership().cluster()), plan, changed);
+                    NetworkFit.read(manager.engine(), manager.membership().cluster()), plan, createdOrDestroyed);
             return FanOut.map(joins, join -> checkHost(context, remaining, join)).stream()
                     .flatMap(List::stream)
                     .toList();
@@ -65,11 +65,12 @@ final class JoiningHostNetworks {
                 && !(context.observed(host.engine()) instanceof Observed.Unreachable);
     }
 
-    /** The same plan may be the repair. */
-    private static NetworkFit withoutReplaced(NetworkFit fit, Plan plan, Set<Address> changed) {
-        Set<String> owners = changed.stream().map(Address::toString).collect(Collectors.toSet());
+    /** Leaves out the networks that the plan replaces or removes, because that may be the fix for the warning. */
+    private static NetworkFit withoutReplaced(NetworkFit fit, Plan plan, Set<Address> createdOrDestroyed) {
+        Set<String> owners = createdOrDestroyed.stream().map(Address::toString).collect(Collectors.toSet());
         boolean replacesIngress = plan.desired().values().stream()
-                .filter(resource -> resource.address().is(Kinds.NETWORK) && changed.contains(resource.address()))
+                .filter(resource ->
+                        resource.address().is(Kinds.NETWORK) && createdOrDestroyed.contains(resource.address()))
                 .anyMatch(network -> NetworkSpec.of(network.spec()).ingress().is(true));
         List<SwarmNetwork> remaining = fit.overlays().stream()
                 .filter(network -> !owners.contains(OwnerLabels.address(network.labels())))

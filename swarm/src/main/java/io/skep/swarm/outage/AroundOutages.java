@@ -8,8 +8,14 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
- * The second half of {@link OutageOrder}. Once the other rules have placed their steps, it keeps all work out of a jump host's turn, and
- * fits the providers' resources that serve a host into that host's.
+ * Completes the order that {@link OutageOrder} began. It runs at a later stage, because it must see the edges of the
+ * other rules. It adds two kinds of edge:
+ *
+ * <ul>
+ *   <li>No step that connects to a host runs while a jump host is down. See {@link JumpHostTurn}.
+ *   <li>A provider's resource that serves a host, such as a DNS record, changes while that host's node is drained. See
+ *       {@link ProviderResourceTurns}.
+ * </ul>
  */
 public final class AroundOutages implements OrderRule {
 

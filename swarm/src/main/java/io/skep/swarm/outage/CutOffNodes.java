@@ -27,11 +27,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * Reports the providers' resources that the finished order of steps takes from nodes that are in service. It refuses the plan only
- * for what was taken over, because other topologies have been applied that way.
+ * Warns if the final order of steps leaves a node in service without a provider's resource that it needs, such as a
+ * disk attachment or a load balancer's target.
+ *
+ * <p>For example, one resource lists the workers a and b as a load balancer's targets, and the plan replaces both
+ * workers. The resource is destroyed in a's turn, and can be created again only after b's. So b serves without it in
+ * between.
+ *
+ * <p>The warning is an error for a host that was {@link TakenOver} from Terraform. Other topologies have always been
+ * applied this way, and must keep working.
  */
 public final class CutOffNodes implements OrderRule {
     private static final int MAX_LISTED = 3;
@@ -47,27 +53,33 @@ public final class CutOffNodes implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Address> resources = changedResources(graph);
-        return resources.isEmpty() ? List.of() : new Run(graph, context).check(resources);
+        return resources.isEmpty() ? List.of() : new Inspection(graph, context).check(resources);
     }
 
-    private static final class Run {
+    /** The check of one plan. */
+    private static final class Inspection {
         private final StepGraph graph;
         private final PlanContext context;
+        /** Which hosts each resource serves according to the state. */
         private final ServedHosts before;
+        /** Which hosts each resource serves according to the topology. */
         private final ServedHosts after;
+
         private final Map<Address, Node> drains = new TreeMap<>();
         private final Map<Address, List<Node>> laterDrains = new HashMap<>();
 
         /** The hosts that are drained, or whose machines change while they are in service. */
         private final Set<Address> changedHosts = new TreeSet<>();
 
-        /** One for each block, whose instances mostly have the same cause. */
+        /** One diagnostic for each block, because the instances of a block mostly have the same cause. */
         private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
 
+        /** The resources that are recreated while their nodes, the {@link #undrainedHosts}, have tasks. */
         private final SortedSet<Address> undrainedResources = new TreeSet<>();
+
         private final SortedSet<Address> undrainedHosts = new TreeSet<>();
 
-        Run(StepGraph graph, PlanContext context) {
+        Inspection(StepGraph graph, PlanContext context) {
             this.graph = graph;
             this.context = context;
             this.before = ServedHosts.in(context, context::storedDependencies);
@@ -79,59 +91,66 @@ public final class CutOffNodes implements OrderRule {
 
         List<Diagnostic> check(List<Address> resources) {
             changedHosts.addAll(drains.keySet());
-            resources.stream()
-                    .flatMap(resource -> before.owner(resource).stream())
-                    .filter(this::isInService)
-                    .forEach(changedHosts::add);
             for (Address resource : resources) {
-                Change change = context.change(resource);
-                Optional<Diagnostic> found = Optional.empty();
-                if (change instanceof Change.Delete) {
-                    found = checkRemoved(resource);
-                } else if (isRecreated(change)) {
-                    found = checkRecreated(resource).or(() -> warnOfSeveral(resource));
-                } else if (!(change instanceof Change.Create)) {
-                    found = warnOfSeveral(resource);
-                }
-                found.ifPresent(diagnostic -> diagnostics.merge(
-                        resource.block(),
-                        diagnostic,
-                        (first, next) -> first.isError() || !next.isError() ? first : next));
+                before.owner(resource).filter(this::isInService).ifPresent(changedHosts::add);
+            }
+            for (Address resource : resources) {
+                checkResource(resource)
+                        .ifPresent(found -> diagnostics.merge(resource.block(), found, Inspection::moreSevere));
             }
             List<Diagnostic> all = new ArrayList<>(diagnostics.values());
             if (!undrainedResources.isEmpty()) {
-                all.add(
-                        ClusterWarnings.CHANGE_WITHOUT_DRAIN
-                                .about(
-                                        Stream.concat(undrainedResources.stream(), undrainedHosts.stream())
-                                                .toList(),
-                                        "This plan destroys " + Wording.list(undrainedResources, MAX_LISTED)
-                                                + " before creating each again, while "
-                                                + Wording.list(undrainedHosts, MAX_LISTED)
-                                                + " may have tasks. skep cannot tell whether that cuts them off.")
-                                .withHint(
-                                        "If it does, run `skep drain` for one node at a time, and apply its resources with -target."));
+                all.add(undrainedWarning());
             }
             return all;
         }
 
-        /** Only the dependencies in the state can keep the resource of a removed host from that host's turn. */
+        private Optional<Diagnostic> checkResource(Address resource) {
+            Change change = context.change(resource);
+            if (change instanceof Change.Create) {
+                return Optional.empty();
+            } else if (change instanceof Change.Delete) {
+                return checkRemoved(resource);
+            } else if (isRecreated(change)) {
+                return checkRecreated(resource).or(() -> warnOfSeveral(resource));
+            }
+            return warnOfSeveral(resource);
+        }
+
+        private static Diagnostic moreSevere(Diagnostic first, Diagnostic next) {
+            return next.isError() && !first.isError() ? next : first;
+        }
+
+        private Diagnostic undrainedWarning() {
+            List<Address> subjects = new ArrayList<>(undrainedResources);
+            subjects.addAll(undrainedHosts);
+            String detail = "This plan destroys " + Wording.list(undrainedResources, MAX_LISTED)
+                    + " before creating each again, while " + Wording.list(undrainedHosts, MAX_LISTED)
+                    + " may have tasks. skep cannot tell whether that cuts them off.";
+            return ClusterWarnings.CHANGE_WITHOUT_DRAIN
+                    .about(subjects, detail)
+                    .withHint(
+                            "If it does, run `skep drain` for one node at a time, and apply its resources with -target.");
+        }
+
+        /**
+         * Reports a resource that is destroyed before the drain of a host that is removed. That happens if the state also
+         * ties the resource to a host whose turn comes earlier.
+         */
         private Optional<Diagnostic> checkRemoved(Address resource) {
             List<Address> drained = drained(before.followedBy(resource));
             List<Address> cutOff = drained.stream()
                     .filter(host -> isRemoved(host) && !isDestroyedAfterDrain(resource, host))
                     .toList();
-            return cutOff.isEmpty() || drained.stream().allMatch(this::isRemoved) || Kinds.isLocal(resource.kind())
-                    ? Optional.empty()
-                    : Optional.of(cutOff(
-                                    resource,
-                                    context.describe(resource) + " depends on several hosts that this plan takes out of"
-                                            + " service. It is destroyed before the drain of "
-                                            + Wording.list(cutOff, MAX_LISTED) + ".",
-                                    cutOff)
-                            .withHint(SEPARATE_REMOVALS));
+            if (cutOff.isEmpty() || drained.stream().allMatch(this::isRemoved) || Kinds.isLocal(resource.kind())) {
+                return Optional.empty();
+            }
+            String detail = context.describe(resource) + " depends on several hosts that this plan takes out of"
+                    + " service. It is destroyed before the drain of " + Wording.list(cutOff, MAX_LISTED) + ".";
+            return Optional.of(cutOff(resource, detail, cutOff).withHint(SEPARATE_REMOVALS));
         }
 
+        /** Reports a resource that cannot be destroyed and created again while its node is drained. */
         private Optional<Diagnostic> checkRecreated(Address resource) {
             if (Kinds.isLocal(resource.kind())) {
                 return Optional.empty();
@@ -140,42 +159,47 @@ public final class CutOffNodes implements OrderRule {
             List<Address> drained = drained(hosts);
             List<Address> changed =
                     hosts.stream().filter(changedHosts::contains).toList();
-            boolean fitsOneTurn = changed.stream().allMatch(host -> isDestroyedAfterDrain(resource, host));
             List<Address> late = drained.stream()
                     .filter(host -> !isBackInTime(resource, host))
                     .toList();
-            if (changed.size() > 1 && !fitsOneTurn) {
-                return Optional.of(cutOff(
-                                resource,
-                                context.describe(resource) + " depends on " + Wording.list(changed, MAX_LISTED)
-                                        + ", which this plan changes. It is destroyed with the first of"
-                                        + " them, and created again only after the last.",
-                                changed)
-                        .withHint(
-                                after.followedBy(resource).size() < 2
-                                        ? SEPARATE_REMOVALS
-                                        : oneForEachHost(resource)
-                                                + " If it must name them all, list the arguments that"
-                                                + " replace it in ignore_changes until the hosts are done."));
-            } else if (drained.size() == 1 && !(fitsOneTurn && late.isEmpty())) {
-                return Optional.of(cutOff(
-                                resource,
-                                context.describe(resource) + " serves " + drained.getFirst()
-                                        + ", but cannot be replaced within that host's turn, because it must wait for"
-                                        + " another change. The node would be in service without it.",
-                                drained)
-                        .withHint("Change the hosts in one apply, and what else this resource depends on in another."
-                                + " If it has a depends_on that names other hosts, remove that."));
+            boolean waitsForDrains = changed.stream().allMatch(host -> isDestroyedAfterDrain(resource, host));
+            if (changed.size() > 1 && !waitsForDrains) {
+                return Optional.of(spansSeveralTurns(resource, changed));
+            } else if (drained.size() == 1 && (!waitsForDrains || !late.isEmpty())) {
+                return Optional.of(missesTurn(resource, drained.getFirst()));
             }
-            hosts.stream()
-                    .filter(host -> late.contains(host) || (!drains.containsKey(host) && isInService(host)))
-                    .forEach(host -> {
-                        undrainedHosts.add(host);
-                        undrainedResources.add(resource);
-                    });
+            for (Address host : hosts) {
+                boolean staysInService = !drains.containsKey(host) && isInService(host);
+                if (staysInService || late.contains(host)) {
+                    undrainedHosts.add(host);
+                    undrainedResources.add(resource);
+                }
+            }
             return Optional.empty();
         }
 
+        private Diagnostic spansSeveralTurns(Address resource, List<Address> hosts) {
+            String detail = context.describe(resource) + " depends on " + Wording.list(hosts, MAX_LISTED)
+                    + ", which this plan changes. It is destroyed with the first of"
+                    + " them, and created again only after the last.";
+            String hint = after.followedBy(resource).size() < 2
+                    ? SEPARATE_REMOVALS
+                    : oneForEachHost(resource)
+                            + " If it must name them all, list the arguments that"
+                            + " replace it in ignore_changes until the hosts are done.";
+            return cutOff(resource, detail, hosts).withHint(hint);
+        }
+
+        private Diagnostic missesTurn(Address resource, Address host) {
+            String detail = context.describe(resource) + " serves " + host
+                    + ", but cannot be replaced within that host's turn, because it must wait for"
+                    + " another change. The node would be in service without it.";
+            return cutOff(resource, detail, List.of(host))
+                    .withHint("Change the hosts in one apply, and what else this resource depends on in another."
+                            + " If it has a depends_on that names other hosts, remove that.");
+        }
+
+        /** Warns of a resource that names several replaced hosts, such as a DNS record with all their addresses. */
         private Optional<Diagnostic> warnOfSeveral(Address resource) {
             List<Address> replaced = after.followedBy(resource).stream()
                     .filter(host -> context.change(host) instanceof Change.Replace)
@@ -221,18 +245,23 @@ public final class CutOffNodes implements OrderRule {
             return drain != null && graph.comesAfter(graph.steps(resource).getFirst(), drain);
         }
 
-        /** Returns whether a resource is complete before any node is drained that waits for this host's node. */
+        /**
+         * Returns whether a resource is in place again before its node is back, or at least before the next node is
+         * drained.
+         */
         private boolean isBackInTime(Address resource, Address host) {
-            List<Node> later = laterDrains.computeIfAbsent(
-                    host,
-                    _ -> drains.values().stream()
-                            .filter(drain -> graph.comesAfter(
-                                    drain, graph.steps(host.node()).getLast()))
-                            .toList());
-            Node last = graph.steps(resource).getLast();
+            Node resourceReady = graph.steps(resource).getLast();
+            Node nodeReady = graph.steps(host.node()).getLast();
+            List<Node> nextDrains = laterDrains.computeIfAbsent(host, _ -> drainsAfter(nodeReady));
             return isRemoved(host)
-                    || graph.comesAfter(graph.steps(host.node()).getLast(), last)
-                    || later.stream().allMatch(drain -> graph.comesAfter(drain, last));
+                    || graph.comesAfter(nodeReady, resourceReady)
+                    || nextDrains.stream().allMatch(drain -> graph.comesAfter(drain, resourceReady));
+        }
+
+        private List<Node> drainsAfter(Node step) {
+            return drains.values().stream()
+                    .filter(drain -> graph.comesAfter(drain, step))
+                    .toList();
         }
 
         private boolean isRemoved(Address host) {

@@ -17,29 +17,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The time for which a plan replaces or restarts a jump host of the topology, and skep cannot reach the hosts behind it.
+ * The part of an apply during which a jump host is replaced or restarted, so that skep cannot reach the hosts behind
+ * it.
  *
- * @param starts the steps that may take the machine down
- * @param end the step after which it is back
+ * <p>For example, a plan replaces the jump host {@code bastion} and upgrades the workers behind it. The bastion is
+ * replaced first, and the first worker is drained only when the bastion is back.
+ *
+ * @param starts the steps that may take the jump host down
+ * @param end the step after which the jump host is back
  */
 record JumpHostTurn(Address host, List<Node> starts, Node end) {
 
     private static final int MAX_LISTED = 3;
 
+    /** Returns a turn for each jump host that the plan replaces, restarts or starts. */
     static List<JumpHostTurn> in(StepGraph graph, PlanContext context) {
         return context.addresses(Kinds.HOST).stream()
                 .flatMap(host -> HostRoute.of(context, host).jumpHost().stream())
                 .distinct()
                 .sorted()
-                .filter(host -> context.change(host) instanceof Change.Replace
-                        || graph.steps(host).stream()
-                                .anyMatch(step ->
-                                        step.has(Effect.RestartsMachine.class) || step.has(Effect.StartsMachine.class)))
+                .filter(host -> context.change(host) instanceof Change.Replace || isBooted(graph, host))
                 .map(host -> of(graph, context, host))
                 .toList();
+    }
+
+    private static boolean isBooted(StepGraph graph, Address host) {
+        return graph.steps(host).stream()
+                .anyMatch(step -> step.has(Effect.RestartsMachine.class) || step.has(Effect.StartsMachine.class));
     }
 
     private static JumpHostTurn of(StepGraph graph, PlanContext context, Address host) {
@@ -66,17 +74,24 @@ record JumpHostTurn(Address host, List<Node> starts, Node end) {
         }
     }
 
-    /** Puts all work on hosts and on the swarm after this turn, or else before it. */
+    /**
+     * Keeps all steps that need a connection to a host out of this turn. Such a step runs after the turn, unless the
+     * turn depends on it, in which case it runs before.
+     */
     void goAlone(StepGraph graph) {
         List<Node> work = graph.steps().stream()
                 .filter(node -> !Kinds.isFromProvider(node.step().address().kind())
                         && !node.step().address().equals(host))
                 .toList();
         graph.preferAll(work, end);
-        work.stream().filter(graph.awaitedBy(List.of(end))).forEach(node -> graph.preferAll(starts, node));
+        Predicate<Node> isNeededByTurn = graph.awaitedBy(List.of(end));
+        work.stream().filter(isNeededByTurn).forEach(node -> graph.preferAll(starts, node));
     }
 
-    /** While a jump host is missing, the nodes behind it go on serving, and no drain can be planned for them. */
+    /**
+     * Refuses to interrupt the VM of a node whose jump host is missing. The node still runs tasks, but skep cannot read
+     * it, and so cannot plan its drain.
+     */
     static List<Diagnostic> rejectUnseenNodes(PlanContext context) {
         SortedMap<Address, List<Address>> unseen = new TreeMap<>();
         for (Address host : context.addresses(Kinds.HOST)) {

@@ -25,8 +25,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the quorum: managers restart, join and leave one at a time. Restarts normally come first, then additions, and then
- * removals. If a restart would leave no quorum, the additions come before it, and if that is not enough, so do the removals.
+ * Keeps the quorum by letting the managers restart, join and leave one at a time. Restarts normally come first, then
+ * additions, then replacements and removals.
+ *
+ * <p>For example, a plan upgrades the engines of m1, m2 and m3, adds m4 and removes m5:
+ *
+ * <ul>
+ *   <li>If all managers are up, the three engines restart, then m4 joins, and then m5 leaves.
+ *   <li>If m5 is down, a restart would leave only two of four managers reachable. So m4 joins first, which makes that
+ *       three of five.
+ *   <li>If the additions are not enough for a quorum, the removals come before the restarts too.
+ * </ul>
  */
 final class ManagerTurns {
 
@@ -41,8 +50,11 @@ final class ManagerTurns {
     private final List<Turn> removals = new ArrayList<>();
     /** Managers that are locked at present. */
     private final List<Turn> unlocks = new ArrayList<>();
-    /** Managers that are missing from the state. A removal may have to go through one of them, so it waits for their entries. */
-    private final List<Turn> entries = new ArrayList<>();
+    /**
+     * Managers that are in the swarm but not yet in the state. A removal may have to send its requests to one of them,
+     * so it waits until they are recorded.
+     */
+    private final List<Turn> adoptions = new ArrayList<>();
 
     ManagerTurns(StepGraph graph, PlanContext context, NodeTurns nodes) {
         this.graph = graph;
@@ -51,48 +63,64 @@ final class ManagerTurns {
         this.observed = PlannedQuorum.observed(context);
         nodes.restarts().stream()
                 .filter(this::restartsManager)
-                .forEach(turn -> restarts.add(turn.as(Turn.Kind.RESTART)));
+                .forEach(turn -> restarts.add(turn.withKind(Turn.Kind.RESTART)));
         context.addresses(Kinds.NODE).forEach(this::addMembershipTurns);
     }
 
-    /** Adds the edges, and returns the sequence. */
+    /** Adds the edges between the managers' turns, and returns the resulting sequence. */
     TurnSequence order() {
         Comparator<Turn> precedence = precedence();
         restarts.sort(precedence.thenComparing(this::isInitialManager));
-        List<Turn> arrivals = Stream.concat(
-                        additions.stream(), replacements.stream().filter(this::isOutOfService))
-                .sorted(Comparator.comparing((Turn turn) -> observed.reachable().contains(turn.node()))
-                        .thenComparing(Turn::node))
-                .toList();
-        boolean needsArrivals = !keepsQuorum(unlocks);
-        boolean needsRemovals = !keepsQuorum(concat(unlocks, arrivals));
+        List<Turn> arrivals = arrivals();
 
-        SequencedSet<Turn> order = new LinkedHashSet<>();
-        arrivals.stream()
-                .filter(turn -> needsArrivals || !replacements.isEmpty() || nodes.isRecovering(turn.node()))
-                .forEach(order::add);
-        if (needsRemovals) {
-            order.addAll(entries);
-            removals.stream().sorted(precedence).forEach(order::add);
+        // A turn may be added more than once, and keeps its first position.
+        SequencedSet<Turn> order = new LinkedHashSet<>(earlyArrivals(arrivals));
+        if (!restartsKeepQuorumAfter(concat(unlocks, arrivals))) {
+            order.addAll(adoptions);
+            order.addAll(sorted(removals, precedence));
         }
-        Canaries canaries = new Canaries(context);
-        concat(restarts, replacements).stream()
-                .filter(turn -> nodes.isRecovering(turn.node()) || canaries.includes(turn.node()))
-                .sorted(precedence)
-                .forEach(order::add);
+        order.addAll(sorted(recoveriesAndCanaries(), precedence));
         order.addAll(restarts);
         order.addAll(arrivals);
-        order.addAll(entries);
-        concat(replacements, removals).stream()
-                .sorted(precedence.thenComparing(Turn::node))
-                .forEach(order::add);
+        order.addAll(adoptions);
+        order.addAll(sorted(concat(replacements, removals), precedence.thenComparing(Turn::node)));
         return new TurnSequence(
-                graph, List.of(TurnSequence.Group.together(unlocks), TurnSequence.Group.inTurn(List.copyOf(order))));
+                graph,
+                List.of(TurnSequence.Group.together(unlocks), TurnSequence.Group.oneAtATime(List.copyOf(order))));
     }
 
     /**
-     * Returns a diagnostic for each restart that leaves the swarm without a quorum, or that nothing waits for. No order helps a swarm
-     * with one manager, whose restart the plan's impact shows.
+     * Returns the turns that add a working manager: additions, and replacements of managers that are out of service.
+     */
+    private List<Turn> arrivals() {
+        List<Turn> repairs = replacements.stream().filter(this::isOutOfService).toList();
+        Comparator<Turn> unreachableFirst =
+                Comparator.comparing(turn -> observed.reachable().contains(turn.node()));
+        return sorted(concat(additions, repairs), unreachableFirst.thenComparing(Turn::node));
+    }
+
+    /**
+     * Returns the arrivals that come before the restarts. All of them do if the quorum needs them or a manager is
+     * replaced.
+     */
+    private List<Turn> earlyArrivals(List<Turn> arrivals) {
+        if (!restartsKeepQuorumAfter(unlocks) || !replacements.isEmpty()) {
+            return arrivals;
+        }
+        return arrivals.stream().filter(turn -> nodes.isRecovering(turn.node())).toList();
+    }
+
+    private List<Turn> recoveriesAndCanaries() {
+        Canaries canaries = new Canaries(context);
+        return concat(restarts, replacements).stream()
+                .filter(turn -> nodes.isRecovering(turn.node()) || canaries.includes(turn.node()))
+                .toList();
+    }
+
+    /**
+     * Reports each restart that leaves the swarm without a quorum, and reboots whose end the plan does not wait for. A
+     * swarm with one manager is reported only if it has autolock: no order could help it, and the plan's impact section
+     * already shows the restart.
      */
     List<Diagnostic> check(TurnSequence sequence) {
         List<Diagnostic> diagnostics = new ArrayList<>();
@@ -121,32 +149,31 @@ final class ManagerTurns {
                         .noneMatch(step -> step.has(Effect.DemotesNode.class) && graph.comesAfter(turn.first(), step));
     }
 
+    /** Adds the turns in which a node becomes a manager, stops being one, or is unlocked. */
     private void addMembershipTurns(Address node) {
-        List<Node> steps = graph.steps(node);
-        Optional<Node> demotion = steps.stream()
-                .filter(step -> step.has(Effect.DemotesNode.class))
-                .findFirst();
-        Optional<Node> addition = steps.stream()
-                .filter(step -> step.has(Effect.PromotesNode.class)
-                        || step.effects().contains(new Effect.JoinsSwarm(node, true)))
-                .findFirst();
+        NodeSteps steps = NodeSteps.of(graph, node);
+        Optional<Node> demotion = steps.firstWith(Effect.DemotesNode.class);
+        Optional<Node> addition = steps.first(step -> makesManager(step, node));
         boolean isReachable = observed.reachable().contains(node);
         if (demotion.isPresent() && addition.isPresent()) {
-            replacements.add(new Turn(node, Turn.Kind.REPLACEMENT, demotion.get(), NodeTurns.arrival(steps)));
+            replacements.add(new Turn(node, Turn.Kind.REPLACEMENT, demotion.get(), steps.backInService()));
         } else if (demotion.isPresent()) {
-            Node last = steps.reversed().stream()
-                    .filter(step -> step.has(Effect.EndsMembership.class))
-                    .findFirst()
-                    .orElse(demotion.get());
+            Node last = steps.lastWith(Effect.EndsMembership.class).orElse(demotion.get());
             removals.add(new Turn(node, Turn.Kind.REMOVAL, demotion.get(), last));
         } else if (addition.isPresent() && isReachable) {
-            entries.add(new Turn(node, Turn.Kind.RECOVERY, addition.get(), addition.get()));
+            adoptions.add(new Turn(node, Turn.Kind.RECOVERY, addition.get(), addition.get()));
         } else if (addition.isPresent()) {
-            additions.add(new Turn(node, Turn.Kind.ADDITION, addition.get(), NodeTurns.arrival(steps)));
+            additions.add(new Turn(node, Turn.Kind.ADDITION, addition.get(), steps.backInService()));
         }
-        steps.stream()
-                .filter(step -> step.has(Effect.UnlocksNode.class) && !isReachable)
-                .forEach(unlock -> unlocks.add(new Turn(node, Turn.Kind.RECOVERY, unlock, unlock)));
+        for (Node step : steps.all()) {
+            if (step.has(Effect.UnlocksNode.class) && !isReachable) {
+                unlocks.add(new Turn(node, Turn.Kind.RECOVERY, step, step));
+            }
+        }
+    }
+
+    private static boolean makesManager(Node step, Address node) {
+        return step.has(Effect.PromotesNode.class) || step.effects().contains(new Effect.JoinsSwarm(node, true));
     }
 
     /** Managers that do not respond go first, because they count against the quorum. Then come those left out of service, and canaries. */
@@ -174,7 +201,7 @@ final class ManagerTurns {
     }
 
     /** Returns whether every restart would leave a quorum, if these turns came before it. */
-    private boolean keepsQuorum(List<Turn> earlier) {
+    private boolean restartsKeepQuorumAfter(List<Turn> earlier) {
         PlannedQuorum quorum = observed;
         for (Turn turn : earlier) {
             quorum = quorum.after(turn);
@@ -206,7 +233,10 @@ final class ManagerTurns {
                         "To reboot them one at a time, run this command without -refresh=false: skep apply" + targets));
     }
 
-    /** With two managers, a restart by a first plan or a host setting has always been applied, so it gets only a warning. */
+    /**
+     * Returns an error, with one exception. In a swarm of two managers, skep has always allowed a restart that comes
+     * from adopting an engine or from a host setting, so that restart gets a warning.
+     */
     private Diagnostic lostQuorum(PlannedQuorum quorum, Address node) {
         Diagnostic error = Diagnostic.error(
                         "The swarm would lose its quorum",
@@ -214,9 +244,9 @@ final class ManagerTurns {
                                 + quorum.countReachableExcept(node) + " of "
                                 + quorum.managers().size() + " managers would remain reachable.")
                 .withHint("Bring the other managers back online or add a manager first.");
-        return quorum.managers().size() == 2
-                        && !(context.change(node.engine()) instanceof Change.Update)
-                        && !(context.change(node.host()) instanceof Change.Update)
+        boolean isUpdate = context.change(node.engine()) instanceof Change.Update
+                || context.change(node.host()) instanceof Change.Update;
+        return quorum.managers().size() == 2 && !isUpdate
                 ? ClusterWarnings.QUORUM_LOST_IN_RESTART.insteadOf(error, node, Cluster.ADDRESS)
                 : error;
     }
@@ -232,5 +262,9 @@ final class ManagerTurns {
 
     private static List<Turn> concat(List<Turn> first, List<Turn> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    private static List<Turn> sorted(List<Turn> turns, Comparator<Turn> order) {
+        return turns.stream().sorted(order).toList();
     }
 }

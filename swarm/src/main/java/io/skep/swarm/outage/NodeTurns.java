@@ -18,7 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds, from the effects of a plan's steps, when each node is out of service. */
+/**
+ * Finds each node's {@link Turn}s, from the effects of a plan's steps. A turn has one of three sources:
+ *
+ * <ul>
+ *   <li>the node's own steps, such as the drain and the activation around an engine upgrade;
+ *   <li>a step of another resource that starts or restarts the node's engine or machine without a drain;
+ *   <li>the join of a new node.
+ * </ul>
+ */
 final class NodeTurns {
 
     private final StepGraph graph;
@@ -59,57 +67,66 @@ final class NodeTurns {
 
     /** Returns the turn that a node's own steps make up. */
     private Optional<Turn> ownTurn(Address node) {
-        List<Node> steps = graph.steps(node);
-        if (steps.isEmpty()) {
+        NodeSteps steps = NodeSteps.of(graph, node);
+        if (steps.all().isEmpty()) {
             return Optional.empty();
-        } else if (context.change(node) instanceof Change.Replace) {
-            Turn.Kind kind = isMember(node) && !wasLeftDrained(node) ? Turn.Kind.REPLACEMENT : Turn.Kind.RECOVERY;
-            return Optional.of(new Turn(node, kind, steps.getFirst(), arrival(steps)));
-        } else if (context.change(node) instanceof Change.Delete) {
-            boolean losesWorker = isMember(node)
-                    && context.effects().has(node, Effect.EndsMembership.class)
-                    && !context.effects().has(node, Effect.DemotesNode.class);
-            return Optional.of(new Turn(node, Turn.Kind.REMOVAL, steps.getFirst(), steps.getLast()))
-                    .filter(_ -> losesWorker);
-        } else if (isDrainedForRestart(node)) {
-            // A change of role, or an entry in the state, may come long before the restart.
-            Node first = steps.stream()
-                    .filter(step -> !changesMembership(step))
-                    .findFirst()
-                    .orElseThrow();
-            return Optional.of(new Turn(node, Turn.Kind.RESTART, first, arrival(steps)));
         }
-        return Optional.of(new Turn(node, Turn.Kind.RECOVERY, steps.getFirst(), arrival(steps)))
-                .filter(_ -> context.effects().has(node, Effect.ReturnsNode.class));
+        Node first = steps.all().getFirst();
+        if (context.change(node) instanceof Change.Replace) {
+            Turn.Kind kind = isMember(node) && !wasLeftDrained(node) ? Turn.Kind.REPLACEMENT : Turn.Kind.RECOVERY;
+            return Optional.of(new Turn(node, kind, first, steps.backInService()));
+        } else if (context.change(node) instanceof Change.Delete) {
+            // ManagerTurns orders the removal of a manager.
+            return isLeavingWorker(node)
+                    ? Optional.of(
+                            new Turn(node, Turn.Kind.REMOVAL, first, steps.all().getLast()))
+                    : Optional.empty();
+        } else if (isDrainedForRestart(node)) {
+            // A step that changes the node's role or records it in the state may come long before the restart.
+            Node start = steps.first(step -> !changesMembership(step)).orElseThrow();
+            return Optional.of(new Turn(node, Turn.Kind.RESTART, start, steps.backInService()));
+        } else if (context.effects().has(node, Effect.ReturnsNode.class)) {
+            return Optional.of(new Turn(node, Turn.Kind.RECOVERY, first, steps.backInService()));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isLeavingWorker(Address node) {
+        return isMember(node)
+                && context.effects().has(node, Effect.EndsMembership.class)
+                && !context.effects().has(node, Effect.DemotesNode.class);
     }
 
     /** Adds a turn for each resource that starts or restarts the engine or machine of a node, outside a drain. */
     private void addTurnsOfOtherResources() {
-        Set<Address> resources = new HashSet<>();
+        Set<Address> resourcesWithTurn = new HashSet<>();
         for (Node step : graph.steps()) {
             for (Effect effect : step.effects()) {
                 boolean starts = effect instanceof Effect.StartsEngine || effect instanceof Effect.StartsMachine;
-                if ((starts || effect instanceof Effect.EngineDown)
-                        && mayBeServing(context, effect.subject().node())
-                        && !isInsideDrain(step, effect.subject().node())
-                        && resources.add(step.step().address())) {
-                    addTurn(effect.subject().node(), step, starts);
+                if (!starts && !(effect instanceof Effect.EngineDown)) {
+                    continue;
+                }
+                Address node = effect.subject().node();
+                boolean needsTurn = mayBeServing(context, node) && !isInsideDrain(step, node);
+                if (needsTurn && resourcesWithTurn.add(step.step().address())) {
+                    if (starts) {
+                        addStart(node, step);
+                    } else {
+                        addUndrainedRestart(node, step);
+                    }
                 }
             }
         }
     }
 
-    private void addTurn(Address node, Node step, boolean starts) {
-        if (starts) {
-            turns.add(new Turn(
-                    node,
-                    Turn.Kind.RECOVERY,
-                    step,
-                    graph.steps(step.step().address()).getLast()));
-            return;
-        }
-        Turn turn = new Turn(
-                node, wasLeftDrained(node) ? Turn.Kind.RECOVERY : Turn.Kind.RESTART, step, endOfRestart(node, step));
+    private void addStart(Address node, Node start) {
+        Node last = graph.steps(start.step().address()).getLast();
+        turns.add(new Turn(node, Turn.Kind.RECOVERY, start, last));
+    }
+
+    private void addUndrainedRestart(Address node, Node restart) {
+        Turn.Kind kind = wasLeftDrained(node) ? Turn.Kind.RECOVERY : Turn.Kind.RESTART;
+        Turn turn = new Turn(node, kind, restart, endOfRestart(node, restart));
         turns.add(turn);
         undrained.add(turn);
     }
@@ -137,18 +154,10 @@ final class NodeTurns {
             if (context.change(node) instanceof Change.Create
                     && !context.effects().has(node, Effect.ReturnsNode.class)
                     && (losesNodes || !isNewHost)) {
-                List<Node> steps = graph.steps(node);
-                turns.add(new Turn(node, Turn.Kind.RECOVERY, steps.getFirst(), arrival(steps)));
+                NodeSteps steps = NodeSteps.of(graph, node);
+                turns.add(new Turn(node, Turn.Kind.RECOVERY, steps.all().getFirst(), steps.backInService()));
             }
         }
-    }
-
-    /** Returns the step after which a node that joins or returns is in service. */
-    static Node arrival(List<Node> steps) {
-        return steps.reversed().stream()
-                .filter(step -> step.has(Effect.ReturnsNode.class) || step.has(Effect.UpdatesNode.class))
-                .findFirst()
-                .orElse(steps.getLast());
     }
 
     private static boolean changesMembership(Node step) {
@@ -163,16 +172,14 @@ final class NodeTurns {
                 .contains(new Effect.DrainsNode(node, DrainPurpose.RESTART));
     }
 
-    /** A node that the topology keeps drained has no turn for that, so its restart needs one. */
+    /** Returns whether a step comes after a drain that begins a turn of the node. */
     private boolean isInsideDrain(Node step, Address node) {
         return graph.steps(node).stream()
-                .filter(own -> own.effects().stream()
-                        .anyMatch(effect -> effect instanceof Effect.DrainsNode drain
-                                && drain.purpose() != DrainPurpose.AVAILABILITY))
+                .filter(NodeSteps::drainsForOutage)
                 .anyMatch(drain -> graph.comesAfter(step, drain));
     }
 
-    /** Returns whether a host is a node. One that does not respond may still run tasks. */
+    /** Returns whether a node may be running tasks. That includes a node in the state that does not respond. */
     static boolean mayBeServing(PlanContext context, Address node) {
         Observed observed = context.observed(node);
         return observed instanceof Observed.Present

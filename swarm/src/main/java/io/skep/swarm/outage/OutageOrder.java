@@ -17,13 +17,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Orders everything that takes a node out of service: engine restarts, reboots, replacements, removals, and changes to a provider's
- * VM or to a jump host. It keeps the quorum (guarantee 4) and the upgrade batch (guarantee 13), or refuses the plan.
+ * Orders everything that takes a node out of service: engine restarts, reboots, replacements, removals, and changes to
+ * a provider's VM or to a jump host. It keeps the managers' quorum, and takes at most {@code upgrade.batch} nodes out
+ * of service at once (guarantees 4 and 13). If no order does that, it refuses the plan.
  *
- * <p>The nodes take turns in this order, as far as their dependencies allow:
+ * <p>Each node's steps form a {@link Turn}. The nodes take turns in this order, as far as their dependencies allow:
  *
  * <ol>
  *   <li>a jump host, because the hosts behind it need it for their own turns;
@@ -34,7 +34,14 @@ import java.util.stream.Stream;
  *   <li>workers that leave for good.
  * </ol>
  *
- * <p>A turn starts only when the previous one is back in service, so no further node is disrupted after a failure.
+ * <p>For example, a plan upgrades the engines of the managers m1 to m3 and the workers w1 to w4, with {@code batch = 2}
+ * and {@code canary = ["w3"]}. The swarm was initialized on m1. The order is:
+ *
+ * <pre>
+ * w3, then w1 and w2 together, then w4, then m2, then m3, then m1
+ * </pre>
+ *
+ * <p>A turn starts only when the previous node is back in service, so no further node is disrupted after a failure.
  */
 public final class OutageOrder implements OrderRule {
 
@@ -63,16 +70,12 @@ public final class OutageOrder implements OrderRule {
         diagnostics.addAll(managerTurns.check(managers));
 
         int batch = Math.toIntExact(SwarmSpec.desired(context).upgrade().batch());
-        TurnSequence all = new TurnSequence(graph, groups(graph, context, nodes, batch));
+        TurnSequence all = new TurnSequence(graph, preferredOrder(graph, context, nodes, batch));
         all.batches().forEach(turns -> snapshotBeforeDraining(graph, turns));
         diagnostics.addAll(new Canaries(context).validate());
 
         if (diagnostics.stream().noneMatch(Diagnostic::isError)) {
-            // A larger batch may have room for an overlap, which the graph check decides.
-            Stream.concat(
-                            managers.overlaps().stream(),
-                            all.overlaps().stream().filter(overlap -> batch == 1 && losesNeither(overlap)))
-                    .findFirst()
+            findForbiddenOverlap(managers, all, batch)
                     .ifPresent(overlap -> diagnostics.add(overlapError(overlap, context)));
         }
         return diagnostics;
@@ -83,46 +86,64 @@ public final class OutageOrder implements OrderRule {
         return JumpHostTurn.missingJumpHosts(context);
     }
 
-    /** If a node leaves and its engine restarts too, the restart needs no turn of its own once the node has left. */
+    /**
+     * Two managers may never overlap. A batch above 1 may have room for other overlaps, which {@code GraphCheck}
+     * decides.
+     */
+    private static Optional<TurnSequence.Overlap> findForbiddenOverlap(
+            TurnSequence managers, TurnSequence all, int batch) {
+        List<TurnSequence.Overlap> forbidden = new ArrayList<>(managers.overlaps());
+        if (batch == 1) {
+            all.overlaps().stream().filter(OutageOrder::bothNodesStay).forEach(forbidden::add);
+        }
+        return forbidden.stream().findFirst();
+    }
+
+    /** If a node leaves and its engine restarts too, the restart comes second. It then needs no turn of its own. */
     private static void restartAfterLeaving(StepGraph graph) {
         for (Node step : graph.steps()) {
-            step.effects().stream()
-                    .filter(Effect.EngineDown.class::isInstance)
-                    .flatMap(restart -> graph.steps(restart.subject().node()).reversed().stream()
-                            .filter(own -> own.has(Effect.EndsMembership.class))
-                            .limit(1))
-                    .forEach(departure -> graph.prefer(step, departure));
+            for (Effect effect : step.effects()) {
+                if (effect instanceof Effect.EngineDown) {
+                    NodeSteps.of(graph, effect.subject().node())
+                            .lastWith(Effect.EndsMembership.class)
+                            .ifPresent(departure -> graph.prefer(step, departure));
+                }
+            }
         }
     }
 
-    private static List<TurnSequence.Group> groups(StepGraph graph, PlanContext context, NodeTurns nodes, int batch) {
+    private static List<TurnSequence.Group> preferredOrder(
+            StepGraph graph, PlanContext context, NodeTurns nodes, int batch) {
         Canaries canaries = new Canaries(context);
         List<Turn> canaryTurns = new ArrayList<>();
         List<Turn> workers = new ArrayList<>();
         List<Turn> undrainedWorkers = new ArrayList<>();
         List<Turn> managers = new ArrayList<>();
-        Stream.concat(nodes.of(Turn.Kind.RESTART).stream(), nodes.of(Turn.Kind.REPLACEMENT).stream())
-                .sorted(Comparator.comparingInt((Turn turn) -> canaries.rank(turn.node()))
-                        .thenComparing(Turn::node))
-                .forEach(turn -> {
-                    if (canaries.includes(turn.node())) {
-                        canaryTurns.add(turn);
-                    } else if (!goesWithWorkers(context, turn.node())) {
-                        managers.add(turn);
-                    } else {
-                        (nodes.isUndrained(turn) ? undrainedWorkers : workers).add(turn);
-                    }
-                });
+        List<Turn> outages = new ArrayList<>(nodes.of(Turn.Kind.RESTART));
+        outages.addAll(nodes.of(Turn.Kind.REPLACEMENT));
+        outages.sort(Comparator.comparingInt((Turn turn) -> canaries.rank(turn.node()))
+                .thenComparing(Turn::node));
+        for (Turn turn : outages) {
+            if (canaries.includes(turn.node())) {
+                canaryTurns.add(turn);
+            } else if (!goesWithWorkers(context, turn.node())) {
+                managers.add(turn);
+            } else if (nodes.isUndrained(turn)) {
+                undrainedWorkers.add(turn);
+            } else {
+                workers.add(turn);
+            }
+        }
         List<Turn> removals = new ArrayList<>(nodes.of(Turn.Kind.REMOVAL));
-        List<Turn> earlyRemovals = ProviderResourceTurns.handingOver(graph, context, removals);
+        List<Turn> earlyRemovals = ProviderResourceTurns.removalsNeededFirst(graph, context, removals);
         removals.removeAll(earlyRemovals);
         return List.of(
                 TurnSequence.Group.together(nodes.of(Turn.Kind.RECOVERY)),
                 TurnSequence.Group.together(earlyRemovals),
-                TurnSequence.Group.inTurn(canaryTurns),
+                TurnSequence.Group.oneAtATime(canaryTurns),
                 new TurnSequence.Group(workers, batch),
                 new TurnSequence.Group(undrainedWorkers, batch),
-                TurnSequence.Group.inTurn(managers),
+                TurnSequence.Group.oneAtATime(managers),
                 TurnSequence.Group.together(removals));
     }
 
@@ -134,26 +155,28 @@ public final class OutageOrder implements OrderRule {
     }
 
     /**
-     * A restart begins with a snapshot of the services. All of a batch's come before its drains, because a snapshot would otherwise take
-     * a replica count that another drain has reduced for the service's normal size.
+     * A restart begins with a step that records the services' replica counts. In a batch, all of those steps come
+     * before the first drain. Otherwise one of them could record a count that another node's drain has already reduced.
      */
     private static void snapshotBeforeDraining(StepGraph graph, List<Turn> batch) {
-        List<Turn> outages = batch.stream()
-                .filter(turn -> turn.kind() == Turn.Kind.RESTART || turn.kind() == Turn.Kind.REPLACEMENT)
-                .toList();
-        List<Node> drains = outages.stream()
-                .flatMap(turn -> graph.steps(turn.node()).stream()
-                        .filter(step -> step.has(Effect.DrainsNode.class))
-                        .limit(1))
-                .toList();
-        outages.stream()
-                .map(Turn::first)
-                .filter(first -> first.effects().isEmpty())
-                .forEach(snapshot -> graph.preferAll(drains, snapshot));
+        List<Node> snapshots = new ArrayList<>();
+        List<Node> drains = new ArrayList<>();
+        for (Turn turn : batch) {
+            if (turn.kind() == Turn.Kind.RESTART || turn.kind() == Turn.Kind.REPLACEMENT) {
+                NodeSteps.of(graph, turn.node())
+                        .firstWith(Effect.DrainsNode.class)
+                        .ifPresent(drains::add);
+                // The snapshot only reads, so it has no effects.
+                if (turn.first().effects().isEmpty()) {
+                    snapshots.add(turn.first());
+                }
+            }
+        }
+        snapshots.forEach(snapshot -> graph.preferAll(drains, snapshot));
     }
 
     /** The batch does not count a node that leaves for good. */
-    private static boolean losesNeither(TurnSequence.Overlap overlap) {
+    private static boolean bothNodesStay(TurnSequence.Overlap overlap) {
         return overlap.one().kind() != Turn.Kind.REMOVAL && overlap.other().kind() != Turn.Kind.REMOVAL;
     }
 

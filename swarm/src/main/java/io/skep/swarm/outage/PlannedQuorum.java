@@ -13,6 +13,9 @@ import java.util.TreeSet;
 /**
  * The managers of the swarm at some point in a plan.
  *
+ * <p>For example, of the managers m1, m2 and m3, m3 is down. The quorum then {@linkplain #needs needs} both m1 and m2.
+ * {@linkplain #after After} the addition of m4 and m5, it needs no single manager.
+ *
  * @param managers all managers
  * @param reachable the managers that are reachable
  */

@@ -27,7 +27,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Puts every step that takes a provider's VM out of service inside the turn of its node, and refuses a plan in which that is impossible. */
+/**
+ * Drains a node before a Terraform provider destroys or restarts its VM, and refuses a plan in which that is
+ * impossible.
+ *
+ * <p>For example, a new image replaces the VM of worker a. The image is downloaded, then a is drained and leaves the
+ * swarm, and only then is the VM destroyed. If the VMs of a and b both depend on a network that is destroyed and
+ * created again, both nodes would be down together, so the plan is refused.
+ */
 final class ProvidedMachineTurns {
 
     private static final int MAX_LISTED = 5;
@@ -36,8 +43,8 @@ final class ProvidedMachineTurns {
     private final PlanContext context;
     private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-    /** The hosts that exist and have a node, by their VMs and the parts of those. */
-    private final SortedMap<Address, Address> hosts = new TreeMap<>();
+    /** The host of each VM, and of each resource that is part of a VM. Only hosts with a node in service are listed. */
+    private final SortedMap<Address, Address> hostByResource = new TreeMap<>();
 
     /** For each resource that is destroyed and then created, the hosts that are down in between. */
     private final SortedMap<Address, SortedSet<Address>> downFor = new TreeMap<>();
@@ -53,11 +60,12 @@ final class ProvidedMachineTurns {
     /** Adds the edges, and returns the errors and warnings. */
     List<Diagnostic> order() {
         List<ProvidedMachine> machines = context.addresses(Kinds.HOST).stream()
-                .flatMap(host -> Optional.ofNullable(context.providedMachines().get(host)).stream())
+                .flatMap(host -> Stream.ofNullable(context.providedMachines().get(host)))
                 .filter(machine ->
                         NodeTurns.mayBeServing(context, machine.host().node()))
                 .toList();
-        machines.forEach(machine -> machine.resources().forEach(resource -> hosts.put(resource, machine.host())));
+        machines.forEach(
+                machine -> machine.resources().forEach(resource -> hostByResource.put(resource, machine.host())));
         for (ProvidedMachine machine : machines) {
             boolean interrupted = !machine.restartedBy().isEmpty() || isDestroyed(machine);
             if (interrupted) {
@@ -83,18 +91,18 @@ final class ProvidedMachineTurns {
     }
 
     private Address hostOf(Address vm) {
-        return Objects.requireNonNull(hosts.get(vm));
+        return Objects.requireNonNull(hostByResource.get(vm));
     }
 
     private void orderAfterDrain(ProvidedMachine vm) {
         Address host = vm.host();
-        Optional<Node> drained = graph.steps(host.node()).reversed().stream()
-                .filter(step -> step.effects().contains(new Effect.DrainsNode(host.node(), DrainPurpose.RESTART))
-                        || step.has(Effect.EndsMembership.class))
-                .findFirst();
-        // The drain of a restart neither moves the node's volumes nor removes it.
-        boolean outlivesVm = isDestroyed(vm) && context.change(host) instanceof Change.Update;
-        if (drained.isEmpty() || outlivesVm || !context.isStored(host)) {
+        Effect drain = new Effect.DrainsNode(host.node(), DrainPurpose.RESTART);
+        Optional<Node> drained = NodeSteps.of(graph, host.node())
+                .last(step -> step.effects().contains(drain) || step.has(Effect.EndsMembership.class));
+        // A host that is only updated gets the drain for a restart. That is not enough if its VM is destroyed,
+        // because such a drain neither moves the node's volumes nor removes the node from the swarm.
+        boolean hostOutlivesVm = isDestroyed(vm) && context.change(host) instanceof Change.Update;
+        if (drained.isEmpty() || hostOutlivesVm || !context.isStored(host)) {
             rejectUndrained(vm, host);
             return;
         }
@@ -104,13 +112,17 @@ final class ProvidedMachineTurns {
                 .forEach(resource -> orderDependencies(resource, drained.get()));
     }
 
+    /**
+     * Orders what a VM depends on. A dependency that is destroyed first waits for the drain, and the drain waits for
+     * any other.
+     */
     private void orderDependencies(Address vm, Node drained) {
         List<Address> awaited = new ArrayList<>();
         for (Address dependency : dependencies(vm, this::isChangedOrPassive)) {
-            if (hostOf(vm).equals(hosts.get(dependency))) {
+            if (hostOf(vm).equals(hostByResource.get(dependency))) {
                 continue;
             }
-            boolean isMachine = dependency.is(Kinds.HOST) || hosts.containsKey(dependency);
+            boolean isMachine = dependency.is(Kinds.HOST) || hostByResource.containsKey(dependency);
             // Only a replacement forces this VM to go before another machine that it depends on.
             if (isDestroyedFirst(dependency) && (!isMachine || context.change(vm) instanceof Change.Replace)) {
                 graph.preferAll(List.of(graph.steps(dependency).getFirst()), drained);
@@ -118,7 +130,8 @@ final class ProvidedMachineTurns {
             } else if (!(context.change(dependency) instanceof Change.Delete)) {
                 awaited.add(dependency);
                 if (isMachine) {
-                    awaited.add(hosts.getOrDefault(dependency, dependency).node());
+                    awaited.add(
+                            hostByResource.getOrDefault(dependency, dependency).node());
                 }
             }
         }
@@ -132,14 +145,7 @@ final class ProvidedMachineTurns {
         if (!(context.observed(node) instanceof Observed.Present)) {
             return;
         }
-        String effect = "This plan " + (isDestroyed(vm) ? "destroys " : "may restart ")
-                + Wording.list(
-                        firstSteps(vm).stream()
-                                .map(first -> first.step().address())
-                                .filter(resource ->
-                                        !isDestroyed(vm) || !(context.change(resource) instanceof Change.Create))
-                                .toList(),
-                        MAX_LISTED);
+        String effect = describeInterruption(vm);
         if (!context.isStored(host) && context.observed(host) instanceof Observed.Present) {
             diagnostics.add(Diagnostic.error(
                             "Node would not be drained",
@@ -162,25 +168,45 @@ final class ProvidedMachineTurns {
         }
     }
 
-    private void noteChangedDependencies(Address vm, boolean interrupted) {
+    private String describeInterruption(ProvidedMachine vm) {
+        List<Address> changed =
+                firstSteps(vm).stream().map(first -> first.step().address()).toList();
+        if (!isDestroyed(vm)) {
+            return "This plan may restart " + Wording.list(changed, MAX_LISTED);
+        }
+        List<Address> existing = changed.stream()
+                .filter(resource -> !(context.change(resource) instanceof Change.Create))
+                .toList();
+        return "This plan destroys " + Wording.list(existing, MAX_LISTED);
+    }
+
+    /** Notes the resources that a VM depends on, such as its network, and that change while its node has tasks. */
+    private void noteChangedDependencies(Address vm, boolean isDrained) {
         if (context.change(vm) instanceof Change.Delete) {
             return;
         }
         for (Address dependency : dependencies(vm, _ -> true)) {
             Change change = context.change(dependency);
-            if (Kinds.isProviderResource(dependency.kind())
-                    && !Kinds.isLocal(dependency.kind())
-                    && !hosts.containsKey(dependency)
-                    && (change instanceof Change.Update
-                            || (!interrupted
-                                    && (change instanceof Change.Replace || change instanceof Change.Delete)))) {
+            boolean isDestroyed = change instanceof Change.Replace || change instanceof Change.Delete;
+            boolean changesUnderTasks = change instanceof Change.Update || (isDestroyed && !isDrained);
+            if (changesUnderTasks && isInfrastructure(dependency)) {
                 exposedTo.computeIfAbsent(dependency, _ -> new TreeSet<>()).add(hostOf(vm));
             }
         }
     }
 
+    /**
+     * Returns whether a resource is a provider's, but neither a part of a VM nor something local, such as a file or a
+     * key.
+     */
+    private boolean isInfrastructure(Address resource) {
+        return Kinds.isProviderResource(resource.kind())
+                && !Kinds.isLocal(resource.kind())
+                && !hostByResource.containsKey(resource);
+    }
+
     private void rejectIfShared(Address resource, SortedSet<Address> down) {
-        Address host = hosts.getOrDefault(resource, resource);
+        Address host = hostByResource.getOrDefault(resource, resource);
         if (host.is(Kinds.HOST) && context.isStored(host.node())) {
             down.add(host);
         }

@@ -5,7 +5,6 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ServedHosts;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
-import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -23,14 +22,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Makes the providers' resources that serve a host, such as records and attachments, follow that host's turn. They let go of it once
- * it is drained, and they are in place again before the next node is drained.
+ * Orders a Terraform provider's resources that serve a host, such as DNS records and disk attachments, around that
+ * host's {@link Turn}. They let go of the host once it is drained, and are in place again before the next node is
+ * drained.
+ *
+ * <p>For example, the workers a and b are replaced, and each has a disk attachment that is replaced with it:
+ *
+ * <pre>
+ * drain a, destroy a's attachment, replace a, create a's attachment, set up a and join it,
+ * drain b, destroy b's attachment, ...
+ * </pre>
  */
 final class ProviderResourceTurns {
 
     private final StepGraph graph;
     private final PlanContext context;
     private final Map<Address, List<Node>> stepsByTarget;
+    /** The first disruptive step of each node, such as its drain. */
     private final List<Node> disruptions = new ArrayList<>();
 
     ProviderResourceTurns(StepGraph graph, PlanContext context) {
@@ -46,35 +54,43 @@ final class ProviderResourceTurns {
         }
     }
 
+    /** Adds the edges for the given resources, each of which must have steps. */
     void order(List<Address> resources) {
         ServedHosts before = ServedHosts.in(context, context::storedDependencies);
         ServedHosts after = ServedHosts.in(context, context::dependencies);
-        SortedMap<Address, List<Address>> withoutTurn = new TreeMap<>();
         for (Address resource : resources) {
-            before.followedBy(resource).forEach(host -> release(resource, host));
-            SortedSet<Address> hosts = (isMissing(resource) ? after : before).followedBy(resource);
-            if (hosts.size() == 1
-                    && keepsServing(hosts.first())
-                    && (isMissing(resource) || isRecreated(context.change(resource)))) {
-                withoutTurn
-                        .computeIfAbsent(hosts.first(), _ -> new ArrayList<>())
-                        .add(resource);
-            }
+            before.followedBy(resource).forEach(host -> orderRelease(resource, host));
         }
-        recreateHostByHost(withoutTurn.values());
+        recreateHostByHost(recreatedWithoutDrain(resources, before, after));
         for (Address resource : resources) {
             SortedSet<Address> hosts = after.followedBy(resource);
             if (!hosts.isEmpty()) {
-                restore(graph.steps(resource).getLast(), hosts);
+                orderCompletion(graph.steps(resource).getLast(), hosts);
             }
         }
+    }
+
+    /**
+     * Returns the resources that are created or recreated for a single host whose node is not drained, grouped by host.
+     */
+    private Collection<List<Address>> recreatedWithoutDrain(
+            List<Address> resources, ServedHosts before, ServedHosts after) {
+        SortedMap<Address, List<Address>> byHost = new TreeMap<>();
+        for (Address resource : resources) {
+            SortedSet<Address> hosts = isMissing(resource) ? after.followedBy(resource) : before.followedBy(resource);
+            boolean isAbsentForAWhile = isMissing(resource) || isRecreated(context.change(resource));
+            if (hosts.size() == 1 && keepsServing(hosts.first()) && isAbsentForAWhile) {
+                byHost.computeIfAbsent(hosts.first(), _ -> new ArrayList<>()).add(resource);
+            }
+        }
+        return byHost.values();
     }
 
     private boolean isDestroyed(Address host) {
         return context.change(host) instanceof Change.Replace || context.change(host) instanceof Change.Delete;
     }
 
-    /** Returns whether a host has a node that stays in service while the host changes, if it does. */
+    /** Returns whether a host's node stays in service throughout the apply. */
     private boolean keepsServing(Address host) {
         return (context.change(host) instanceof Change.NoOp || context.change(host) instanceof Change.Update)
                 && context.isStored(host.node())
@@ -82,7 +98,7 @@ final class ProviderResourceTurns {
     }
 
     /** Places the step by which a resource lets go of a host that is destroyed or restarted. */
-    private void release(Address resource, Address host) {
+    private void orderRelease(Address resource, Address host) {
         Node first = graph.steps(resource).getFirst();
         Change change = context.change(resource);
         Optional<Node> drain = drainOf(graph, context, host);
@@ -92,12 +108,12 @@ final class ProviderResourceTurns {
         } else if (change instanceof Change.Delete || isRecreated(change)) {
             drain.ifPresent(step -> graph.prefer(first, step));
             if (isDestroyed(host)) {
-                releaseDestroyed(first, host);
+                orderReleaseOfDestroyedHost(first, host);
             }
         }
     }
 
-    private void releaseDestroyed(Node destroy, Address host) {
+    private void orderReleaseOfDestroyedHost(Node destroy, Address host) {
         String kind = destroy.step().address().kind();
         if (Kinds.isStorage(kind) || Kinds.bindsAddress(kind)) {
             // The host needs its disks, and skep needs the host's address, until all work there is done.
@@ -105,20 +121,22 @@ final class ProviderResourceTurns {
                     .filter(step -> !Kinds.isFromProvider(step.step().address().kind()))
                     .forEach(step -> graph.prefer(destroy, step));
         } else {
-            graph.steps(host.node()).stream()
-                    .filter(node -> node.has(Effect.EndsMembership.class))
-                    .limit(1)
-                    .forEach(leave -> graph.prefer(leave, destroy));
+            NodeSteps.of(graph, host.node())
+                    .firstWith(Effect.EndsMembership.class)
+                    .ifPresent(leave -> graph.prefer(leave, destroy));
         }
     }
 
-    /** No drain covers these resources, so at least only one node at a time is without its own. */
+    /**
+     * Recreates the resources of one host after the other. No node is drained for them, but at least only one node at a
+     * time lacks its resources.
+     */
     private void recreateHostByHost(Collection<List<Address>> byHost) {
         List<Node> awaited = new ArrayList<>();
         // A host whose resources an earlier apply left missing comes first.
-        for (List<Address> resources : byHost.stream()
-                .sorted(Comparator.comparing(own -> own.stream().noneMatch(this::isMissing)))
-                .toList()) {
+        List<List<Address>> missingFirst = new ArrayList<>(byHost);
+        missingFirst.sort(Comparator.comparing(resources -> resources.stream().noneMatch(this::isMissing)));
+        for (List<Address> resources : missingFirst) {
             List<Node> destroys = resources.stream()
                     .filter(resource -> !isMissing(resource))
                     .map(resource -> graph.steps(resource).getFirst())
@@ -136,7 +154,7 @@ final class ProviderResourceTurns {
     }
 
     /** Places the step that completes a resource for the hosts that it will serve. */
-    private void restore(Node last, SortedSet<Address> hosts) {
+    private void orderCompletion(Node last, SortedSet<Address> hosts) {
         List<Node> hostSteps = hosts.stream()
                 .filter(host -> !keepsServing(host))
                 .map(graph::steps)
@@ -152,11 +170,14 @@ final class ProviderResourceTurns {
                 return; // the next batch waits for the node
             }
         }
-        graph.preferAll(
-                disruptions.stream()
-                        .filter(start -> hostSteps.stream().allMatch(step -> graph.comesAfter(start, step)))
-                        .toList(),
-                last);
+        List<Node> laterDisruptions = disruptions.stream()
+                .filter(disruption -> comesAfterAll(disruption, hostSteps))
+                .toList();
+        graph.preferAll(laterDisruptions, last);
+    }
+
+    private boolean comesAfterAll(Node later, List<Node> earlier) {
+        return earlier.stream().allMatch(step -> graph.comesAfter(later, step));
     }
 
     /** Returns the providers' resources that have steps. */
@@ -170,15 +191,13 @@ final class ProviderResourceTurns {
 
     /** Returns the step that drains a host's node, if the plan destroys or restarts the host. */
     static Optional<Node> drainOf(StepGraph graph, PlanContext context, Address host) {
-        return graph.steps(host.node()).stream()
-                .filter(node -> node.effects().stream()
-                        .anyMatch(effect -> effect instanceof Effect.DrainsNode drain
-                                && drain.purpose() != DrainPurpose.AVAILABILITY))
-                .filter(_ -> !(context.change(host) instanceof Change.NoOp))
-                .findFirst();
+        if (context.change(host) instanceof Change.NoOp) {
+            return Optional.empty();
+        }
+        return NodeSteps.of(graph, host.node()).first(NodeSteps::drainsForOutage);
     }
 
-    /** Returns whether a resource is missing for a while. */
+    /** Returns whether a change destroys a resource before it creates the replacement. */
     static boolean isRecreated(Change change) {
         return change instanceof Change.Replace replace && !replace.createBeforeDestroy();
     }
@@ -187,7 +206,7 @@ final class ProviderResourceTurns {
      * Returns the removals that should go ahead of the other turns, because a resource of the host that leaves must be gone before
      * another host's can be created. That happens when a counted list of hosts loses an element.
      */
-    static List<Turn> handingOver(StepGraph graph, PlanContext context, List<Turn> removals) {
+    static List<Turn> removalsNeededFirst(StepGraph graph, PlanContext context, List<Turn> removals) {
         List<Address> resources = changedResources(graph);
         if (removals.isEmpty() || resources.isEmpty()) {
             return List.of();

@@ -3,7 +3,16 @@ package io.skep.swarm.outage;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
 
-/** The steps, from the first to the last, during which one node is out of service or changes its part in the swarm. */
+/**
+ * One node's turn in a rolling change: the steps during which the node is out of service, or changes its role in the
+ * swarm. The rules in this package order whole turns, so that too many nodes are never down at once.
+ *
+ * <p>For example, the turn of a worker whose engine is upgraded consists of: record the services' replica counts, drain
+ * the node, upgrade the engine, wait for the node, and activate it.
+ *
+ * @param first the step that begins the turn
+ * @param last the step after which the next node may begin its turn
+ */
 record Turn(Address node, Kind kind, Node first, Node last) {
 
     enum Kind {
@@ -19,7 +28,7 @@ record Turn(Address node, Kind kind, Node first, Node last) {
         REMOVAL
     }
 
-    Turn as(Kind other) {
+    Turn withKind(Kind other) {
         return new Turn(node, other, first, last);
     }
 }

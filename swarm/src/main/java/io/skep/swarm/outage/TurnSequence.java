@@ -8,17 +8,20 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Puts turns one after the other, in a preferred order that gives way to the edges which the graph has already.
+ * Adds the edges that make {@link Turn}s run one after the other. The caller gives a preferred order, which yields to
+ * the edges that the graph already has.
  *
- * <p>For example, the workers a, b and c are replaced one at a time, but a's volume must move to the new c. So a's last step already
- * waits for c's first, and the order becomes c, a, b. Only if two turns each wait for the other's first step do they overlap.
+ * <p>For example, the workers a, b and c are replaced one at a time, but a's volume must move to the new c. So a's last
+ * step already waits for c's first step, and the order becomes c, a, b.
+ *
+ * <p>If two turns each wait for the other's first step, neither can go first. They are reported as an {@link Overlap}.
  */
 final class TurnSequence {
 
     /** Turns of which {@code width} may run together. */
     record Group(List<Turn> turns, int width) {
 
-        static Group inTurn(List<Turn> turns) {
+        static Group oneAtATime(List<Turn> turns) {
             return new Group(turns, 1);
         }
 
@@ -30,10 +33,16 @@ final class TurnSequence {
     /** Two turns that cannot be put one after the other. */
     record Overlap(Turn one, Turn other) {}
 
-    /** A turn, the position of its group, and a test for the steps that its last step waits for. */
-    private record Entry(Turn turn, int group, Predicate<Node> awaited) {
+    /**
+     * A turn that is yet to be placed.
+     *
+     * @param group the index of the turn's group
+     * @param awaited tests whether the turn's last step waits for a given step
+     */
+    private record Candidate(Turn turn, int group, Predicate<Node> awaited) {
 
-        boolean needs(Entry other) {
+        /** Returns whether this turn cannot end before the other one has begun. */
+        boolean needs(Candidate other) {
             return awaited.test(other.turn.first());
         }
     }
@@ -51,7 +60,7 @@ final class TurnSequence {
                 && groups.getFirst().turns().size() <= groups.getFirst().width()) {
             batches.add(groups.getFirst().turns());
         } else {
-            cutIntoBatches(sorted(entries(groups)), groups);
+            cutIntoBatches(inDependencyOrder(candidates(groups)), groups);
             linkBatches();
         }
     }
@@ -61,54 +70,59 @@ final class TurnSequence {
         return batches;
     }
 
-    /** Returns the turns that overlap although they are in different batches, and that each take something away from another node. */
+    /**
+     * Returns the pairs of turns that should run one after the other, but cannot. Recoveries are never listed, because
+     * they take no node out of service.
+     */
     List<Overlap> overlaps() {
         return overlaps;
     }
 
-    private List<Entry> entries(List<Group> groups) {
-        List<Entry> entries = new ArrayList<>();
+    private List<Candidate> candidates(List<Group> groups) {
+        List<Candidate> candidates = new ArrayList<>();
         for (int index = 0; index < groups.size(); index++) {
             for (Turn turn : groups.get(index).turns()) {
-                entries.add(new Entry(turn, index, graph.awaitedBy(List.of(turn.last()))));
+                candidates.add(new Candidate(turn, index, graph.awaitedBy(List.of(turn.last()))));
             }
         }
-        return entries;
+        return candidates;
     }
 
     /** Moves each turn ahead of those that need it, and otherwise keeps the order. */
-    private static List<Entry> sorted(List<Entry> entries) {
-        List<Entry> sorted = new ArrayList<>();
+    private static List<Candidate> inDependencyOrder(List<Candidate> candidates) {
+        List<Candidate> inDependencyOrder = new ArrayList<>();
         BitSet visited = new BitSet();
-        for (int index = 0; index < entries.size(); index++) {
-            visit(entries, index, visited, sorted);
+        for (int index = 0; index < candidates.size(); index++) {
+            visit(candidates, index, visited, inDependencyOrder);
         }
-        return sorted;
+        return inDependencyOrder;
     }
 
-    private static void visit(List<Entry> entries, int index, BitSet visited, List<Entry> sorted) {
+    /** Appends a turn to the result, after the turns that it needs. This is a depth-first topological sort. */
+    private static void visit(
+            List<Candidate> candidates, int index, BitSet visited, List<Candidate> inDependencyOrder) {
         if (visited.get(index)) {
             return;
         }
         visited.set(index);
-        Entry entry = entries.get(index);
-        for (int other = visited.nextClearBit(0); other < entries.size(); other = visited.nextClearBit(other + 1)) {
-            if (entry.needs(entries.get(other)) && !entries.get(other).needs(entry)) {
-                visit(entries, other, visited, sorted);
+        Candidate candidate = candidates.get(index);
+        for (int other = visited.nextClearBit(0); other < candidates.size(); other = visited.nextClearBit(other + 1)) {
+            if (candidate.needs(candidates.get(other)) && !candidates.get(other).needs(candidate)) {
+                visit(candidates, other, visited, inDependencyOrder);
             }
         }
-        sorted.add(entry);
+        inDependencyOrder.add(candidate);
     }
 
-    private void cutIntoBatches(List<Entry> entries, List<Group> groups) {
+    private void cutIntoBatches(List<Candidate> candidates, List<Group> groups) {
         int current = -1;
-        for (Entry entry : entries) {
-            if (entry.group() != current
+        for (Candidate candidate : candidates) {
+            if (candidate.group() != current
                     || batches.getLast().size() == groups.get(current).width()) {
                 batches.add(new ArrayList<>());
-                current = entry.group();
+                current = candidate.group();
             }
-            batches.getLast().add(entry.turn());
+            batches.getLast().add(candidate.turn());
         }
     }
 
@@ -130,18 +144,23 @@ final class TurnSequence {
             for (Turn next : later) {
                 if (!graph.prefer(next.first(), first.last())) {
                     isLinked = false;
-                    reverse(first, next);
+                    linkInReverse(first, next);
                 }
             }
         }
         return isLinked;
     }
 
-    private void reverse(Turn first, Turn next) {
+    /**
+     * Tries the opposite order for two turns whose preferred order would form a cycle, and notes an overlap if that
+     * fails too.
+     */
+    private void linkInReverse(Turn first, Turn next) {
         boolean mayOverlap = first.node().equals(next.node())
                 || first.kind() == Turn.Kind.RECOVERY
                 || next.kind() == Turn.Kind.RECOVERY;
-        if (!graph.prefer(first.first(), next.last()) && !mayOverlap) {
+        boolean isLinked = graph.prefer(first.first(), next.last());
+        if (!isLinked && !mayOverlap) {
             overlaps.add(new Overlap(first, next));
         }
     }

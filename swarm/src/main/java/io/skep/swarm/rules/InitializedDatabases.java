@@ -12,15 +12,22 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Warns about changes that a database does not follow once its volume has data. */
+/**
+ * Warns about two changes that a database does not follow once its volume has data:
+ *
+ * <ul>
+ *   <li>a new value for a variable that the image reads only at its first start, such as {@code POSTGRES_PASSWORD};
+ *   <li>a new major version of PostgreSQL, which cannot read the old version's files.
+ * </ul>
+ */
 public final class InitializedDatabases implements PlanCheck {
     /** Finds the major version in names such as {@code postgres:16.2}, {@code postgis:16-3.4} and {@code pgvector:pg16}. */
     private static final List<Pattern> POSTGRES_VERSIONS = List.of(
@@ -68,8 +75,7 @@ public final class InitializedDatabases implements PlanCheck {
                     .flatMap(name -> Stream.of(name, name + "_FILE"))
                     .filter(name -> changesVariable(name) || (name.endsWith("_FILE") && changesSecretOf(name)))
                     .toList();
-            Set<String> mounted = dataSources(after, database);
-            if (changed.isEmpty() || Collections.disjoint(dataSources(before, database), mounted)) {
+            if (changed.isEmpty() || !keepsData(database)) {
                 return Optional.empty();
             }
             return Optional.of(ServiceWarnings.FIRST_START_VARIABLE
@@ -102,23 +108,22 @@ public final class InitializedDatabases implements PlanCheck {
 
         /** Returns the secret that is mounted at the path which a variable names. */
         private static Optional<Address> secretOf(ServiceSpec spec, String name) {
-            return variable(spec, name)
-                    .flatMap(path -> spec.secrets().stream()
-                            .filter(file ->
-                                    file.target().is(path) || file.target().is(path.replaceFirst("^/run/secrets/", "")))
-                            .flatMap(file -> file.source().known().stream())
-                            .findFirst())
+            return variable(spec, name).flatMap(path -> secretAt(spec, path));
+        }
+
+        private static Optional<Address> secretAt(ServiceSpec spec, String path) {
+            String relativePath = path.replaceFirst("^/run/secrets/", "");
+            return spec.secrets().stream()
+                    .filter(file -> file.target().is(path) || file.target().is(relativePath))
+                    .flatMap(file -> file.source().known().stream())
+                    .findFirst()
                     .map(source -> Address.parseReference(Kinds.SECRET, source));
         }
 
         private Optional<Diagnostic> newPostgresVersion() {
             Optional<String> from = postgresVersion(before);
             Optional<String> to = postgresVersion(after);
-            if (from.isEmpty()
-                    || to.isEmpty()
-                    || from.equals(to)
-                    || Collections.disjoint(
-                            dataSources(before, Database.POSTGRES), dataSources(after, Database.POSTGRES))) {
+            if (from.isEmpty() || to.isEmpty() || from.equals(to) || !keepsData(Database.POSTGRES)) {
                 return Optional.empty();
             }
             return Optional.of(ServiceWarnings.POSTGRES_MAJOR_VERSION
@@ -140,19 +145,29 @@ public final class InitializedDatabases implements PlanCheck {
                             .findFirst());
         }
 
+        /**
+         * Returns whether the service has a database's files in the same volume or host path before and after the change.
+         */
+        private boolean keepsData(Database database) {
+            return !Collections.disjoint(dataSources(before, database), dataSources(after, database));
+        }
+
         /** Returns the named volumes and the paths on the host in which a service keeps a database's files. */
         private static Set<String> dataSources(ServiceSpec spec, Database database) {
-            Optional<String> moved = variable(spec, "PGDATA").filter(_ -> database.equals(Database.POSTGRES));
-            return spec.mounts().stream()
-                    .filter(mount -> !mount.readOnly().is(true))
-                    .filter(mount -> mount.target()
-                            .known()
-                            .filter(target -> isWithin(target, database.directory())
-                                    || moved.filter(path -> isWithin(path, target))
-                                            .isPresent())
-                            .isPresent())
-                    .flatMap(mount -> mount.source().known().stream())
-                    .collect(Collectors.toSet());
+            Set<String> sources = new HashSet<>();
+            for (ServiceSpec.Mount mount : spec.mounts()) {
+                Optional<String> target = mount.target().known();
+                if (!mount.readOnly().is(true) && target.isPresent() && holdsData(target.get(), spec, database)) {
+                    mount.source().known().ifPresent(sources::add);
+                }
+            }
+            return sources;
+        }
+
+        /** PostgreSQL's files may also be wherever {@code PGDATA} says. */
+        private static boolean holdsData(String target, ServiceSpec spec, Database database) {
+            Optional<String> pgData = database.equals(Database.POSTGRES) ? variable(spec, "PGDATA") : Optional.empty();
+            return isWithin(target, database.directory()) || (pgData.isPresent() && isWithin(pgData.get(), target));
         }
 
         private static boolean isWithin(String path, String directory) {

@@ -20,13 +20,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Records the services that stay on one digest of the tag {@code latest}. A plan asks no registry about them, so a plan without
- * changes says why a new image is not deployed.
+ * Records in a plan which services name the tag {@code latest} but run a fixed digest. With {@code resolve_image =
+ * "changed"}, skep does not ask the registry again while the image's name stays the same. A plan without changes uses
+ * this record to explain why a newly pushed image is not deployed.
  */
 public final class MovingTags implements PlanCheck {
     private static final String FORECAST = "moving_tags";
 
-    /** The services that name the tag without a digest. A planned spec no longer tells who added its digest. */
+    /**
+     * The services whose topology names {@code latest} without a digest. They are noted before planning, because
+     * afterward a digest that skep added looks like one that the user wrote.
+     */
     private record Unfollowed(Set<String> names) {}
 
     /** Returns the names of the services that a plan has recorded. */

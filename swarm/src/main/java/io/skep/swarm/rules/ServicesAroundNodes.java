@@ -38,15 +38,21 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.RemoveVolume;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Orders services around the nodes that join and leave. What the plan removes from the swarm goes before the nodes that leave, so that no task is rescheduled
- * needlessly. If the whole swarm is destroyed, workers leave before managers.
+ * Orders services, networks, secrets and configs around the nodes that join and leave the swarm:
+ *
+ * <ul>
+ *   <li>New nodes join before anything is created or updated, so that new tasks can spread over them.
+ *   <li>A leaving node is drained before a service gets an image that only the remaining nodes receive.
+ *   <li>Services are removed before nodes leave, so that their tasks are not rescheduled needlessly.
+ *   <li>If the whole swarm is destroyed, workers leave before managers.
+ * </ul>
+ *
+ * <p>For example, a plan adds the worker w3 and the service {@code new}, and removes the worker w1 and the service
+ * {@code old}. Then w3 joins before {@code new} is created, and {@code old} is removed before w1 is drained.
  */
 public final class ServicesAroundNodes implements OrderRule {
 
@@ -67,15 +73,19 @@ public final class ServicesAroundNodes implements OrderRule {
         removeBeforeDepartures(graph, context, departures);
         orderDissolution(graph, context, departures);
         if (!NodeType.hasDesiredManager(context)) {
-            Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
-            List<Node> demotions = Ordering.removals(graph, managers::contains).stream()
-                    .map(StepRange::first)
-                    .toList();
-            departures.stream()
-                    .filter(departure -> !managers.contains(departure.address()))
-                    .forEach(worker -> graph.preferAll(demotions, worker.last()));
+            removeWorkersBeforeManagers(graph, departures);
         }
         return List.of();
+    }
+
+    private static void removeWorkersBeforeManagers(StepGraph graph, List<StepRange> departures) {
+        Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
+        List<Node> demotions = Ordering.removals(graph, managers::contains).stream()
+                .map(StepRange::first)
+                .toList();
+        departures.stream()
+                .filter(departure -> !managers.contains(departure.address()))
+                .forEach(worker -> graph.preferAll(demotions, worker.last()));
     }
 
     /** A node that leaves gets no built or preloaded image and cannot pull it, so it would reject the tasks and fail the rollout. */
@@ -103,26 +113,39 @@ public final class ServicesAroundNodes implements OrderRule {
     }
 
     /**
-     * A departure that something new waits for, such as a replacement, does not wait for a removal that can go last. But a provider's resource, such as a role in a database, is still destroyed while the service that has it runs.
+     * Removes services and other objects before nodes leave.
+     *
+     * <p>The exception is a departure that something new waits for, such as the first half of a node's replacement. It
+     * does not wait for a removal that could be left to the end of the apply. It still waits for a provider's resources
+     * that go before that removal: a role in a database must be destroyed while the database's service runs.
      */
     private static void removeBeforeDepartures(StepGraph graph, PlanContext context, List<StepRange> departures) {
-        Predicate<Node> isAwaited = graph.awaitedBy(graph.steps().stream()
+        List<Node> building = graph.steps().stream()
                 .filter(node -> context.change(node.step().address()).builds())
-                .toList());
-        Map<Boolean, List<Node>> startsByAwaited =
-                departures.stream().map(StepRange::first).collect(Collectors.partitioningBy(isAwaited));
+                .toList();
+        Predicate<Node> isNeededEarly = graph.awaitedBy(building);
+        List<Node> starts = departures.stream().map(StepRange::first).toList();
+        List<Node> earlyDepartures = starts.stream().filter(isNeededEarly).toList();
+        List<Node> lateDepartures =
+                starts.stream().filter(isNeededEarly.negate()).toList();
         for (Node removal : graph.steps()) {
-            if (removesFromSwarm(removal.step())) {
-                graph.preferAll(startsByAwaited.getOrDefault(false, List.of()), removal);
-                Stream<Node> early = isAwaited.test(removal)
-                        ? Stream.of(removal)
-                        : graph.predecessors(removal).stream()
-                                .filter(earlier -> earlier.isLoss()
-                                        && Kinds.isProviderResource(
-                                                earlier.step().address().kind()));
-                early.forEach(earlier -> graph.preferAll(startsByAwaited.getOrDefault(true, List.of()), earlier));
+            if (!removesFromSwarm(removal.step())) {
+                continue;
+            }
+            graph.preferAll(lateDepartures, removal);
+            if (isNeededEarly.test(removal)) {
+                graph.preferAll(earlyDepartures, removal);
+            } else {
+                providerLossesBefore(graph, removal).forEach(loss -> graph.preferAll(earlyDepartures, loss));
             }
         }
+    }
+
+    private static List<Node> providerLossesBefore(StepGraph graph, Node removal) {
+        return graph.predecessors(removal).stream()
+                .filter(earlier -> earlier.isLoss()
+                        && Kinds.isProviderResource(earlier.step().address().kind()))
+                .toList();
     }
 
     static boolean removesFromSwarm(Step step) {
@@ -166,23 +189,31 @@ public final class ServicesAroundNodes implements OrderRule {
             case CreateService create -> hasLocalImage(create.spec()) || mayBePreloaded(create.spec(), context);
             case UpdateService update ->
                 hasLocalImage(context.spec(update.address()).orElse(update.spec()))
-                        || (context.change(update.address()) instanceof Change.Update change
-                                && change.differences().stream()
-                                        .map(Difference::path)
-                                        .anyMatch("image"::equals)
-                                && mayBePreloaded(change.after(), context));
+                        || changesToPreloadedImage(update.address(), context);
             default -> false;
         };
     }
 
-    /** A plan pins every new image that no archive can contain. */
+    private static boolean changesToPreloadedImage(Address service, PlanContext context) {
+        return context.change(service) instanceof Change.Update change
+                && change.differences().stream().map(Difference::path).anyMatch("image"::equals)
+                && mayBePreloaded(change.after(), context);
+    }
+
+    /**
+     * The plan pins an image to a digest unless an engine's archives may contain it, so only an unpinned image can be
+     * preloaded.
+     */
     private static boolean mayBePreloaded(Entries service, PlanContext context) {
-        return !ServiceSpec.of(service).image().known().orElse("").contains("@")
+        boolean isPinned = ServiceSpec.of(service).image().known().orElse("").contains("@");
+        return !isPinned
                 && context.desiredAddresses(Kinds.ENGINE).stream()
                         .flatMap(engine -> context.spec(engine).stream())
-                        .anyMatch(engine -> Stream.of("preload", "bundle")
-                                .map(engine::get)
-                                .anyMatch(source -> !(source instanceof Value.Nothing)));
+                        .anyMatch(ServicesAroundNodes::loadsArchives);
+    }
+
+    private static boolean loadsArchives(Entries engine) {
+        return !(engine.get("preload") instanceof Value.Nothing) || !(engine.get("bundle") instanceof Value.Nothing);
     }
 
     private static boolean hasLocalImage(Entries service) {

@@ -20,8 +20,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Removes a service or a network before its successor arrives, if the two cannot exist together. Without such a reason, a service is
- * removed only after the plan's other services work.
+ * Removes a service or a network before another one is created or updated, if the two cannot exist together. Otherwise
+ * a service is removed only after the plan's other services work.
+ *
+ * <p>For example, the service {@code nginx} is removed and the service {@code caddy} is added, both with port 80 in
+ * host mode. Then {@code nginx} goes first. Likewise, a network is removed before one with an overlapping subnet is
+ * created.
  */
 public final class SwarmHandovers implements OrderRule {
 
@@ -42,7 +46,10 @@ public final class SwarmHandovers implements OrderRule {
         return List.of();
     }
 
-    /** Returns what a service's tasks may keep from those of another: ports, data that they write to, and room on the nodes. */
+    /**
+     * Returns what a service holds that another may need, as strings to compare: its name, its host-mode ports, the
+     * mounts that it writes to, and reserved capacity.
+     */
     private static Set<String> claims(Address service, Entries values) {
         ServiceSpec spec = ServiceSpec.of(values);
         TaskClaim claim = Placement.of(spec).claim();

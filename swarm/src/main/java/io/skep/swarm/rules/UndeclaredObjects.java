@@ -18,7 +18,6 @@ import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 
 /**
  * Warns about a network, secret or config that a service names and the topology does not declare. It may exist outside
@@ -28,35 +27,48 @@ public final class UndeclaredObjects implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        SortedSet<Address> managedNetworks = context.desiredAddresses(Kinds.NETWORK);
-        List<String> managedNames =
-                managedNetworks.stream().map(ObjectNames::dockerName).toList();
+        List<String> declaredNames = context.desiredAddresses(Kinds.NETWORK).stream()
+                .map(ObjectNames::dockerName)
+                .toList();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+            ServiceSpec spec = ServiceSpec.of(context.spec(service).orElse(Entries.NONE));
             List<Address> attached = context.observed(service) instanceof Observed.Present present
                     ? ServiceSpec.of(present.values()).networks()
                     : List.of();
-            for (Address network :
-                    ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).networks()) {
-                String name = ObjectNames.dockerName(network);
-                if (!managedNetworks.contains(network) && !attached.contains(network) && !managedNames.contains(name)) {
-                    NameSuggester.hint(name, managedNames)
-                            .or(() -> Optional.of("Declare it with `network " + HclLiterals.string(name)
-                                            + " {}`, or create it in the swarm first.")
-                                    .filter(_ -> isSwarmNew(context) && !NetworkType.isPredefined(network)))
-                            .ifPresent(hint -> warnings.add(ClusterWarnings.NETWORK_NOT_DECLARED
-                                    .about(
-                                            service,
-                                            context.describe(service) + " is attached to \"" + name
-                                                    + "\", which must already exist in the swarm.")
-                                    .withHint(hint)));
+            for (Address network : spec.networks()) {
+                if (!attached.contains(network) && !declaredNames.contains(ObjectNames.dockerName(network))) {
+                    networkHint(context, network, declaredNames)
+                            .ifPresent(hint -> warnings.add(
+                                    networkWarning(context, service, network).withHint(hint)));
                 }
             }
             if (isSwarmNew(context)) {
-                warnings.addAll(undeclaredContents(context, service));
+                spec.contents().stream()
+                        .filter(content ->
+                                !context.desiredAddresses(content.kind()).contains(content))
+                        .forEach(content -> warnings.add(contentWarning(context, service, content)));
             }
         }
         return warnings;
+    }
+
+    /** Returns what to do about an undeclared network, or empty if there is no reason to doubt that it exists. */
+    private static Optional<String> networkHint(PlanContext context, Address network, List<String> declaredNames) {
+        String name = ObjectNames.dockerName(network);
+        Optional<String> spelling = NameSuggester.hint(name, declaredNames);
+        if (spelling.isEmpty() && isSwarmNew(context) && !NetworkType.isPredefined(network)) {
+            return Optional.of(
+                    "Declare it with `network " + HclLiterals.string(name) + " {}`, or create it in the swarm first.");
+        }
+        return spelling;
+    }
+
+    private static Diagnostic networkWarning(PlanContext context, Address service, Address network) {
+        return ClusterWarnings.NETWORK_NOT_DECLARED.about(
+                service,
+                context.describe(service) + " is attached to \"" + ObjectNames.dockerName(network)
+                        + "\", which must already exist in the swarm.");
     }
 
     private static boolean isSwarmNew(PlanContext context) {
@@ -65,20 +77,13 @@ public final class UndeclaredObjects implements PlanCheck {
                 && context.addresses(Kinds.NODE).stream().noneMatch(context::isStored);
     }
 
-    private static List<Diagnostic> undeclaredContents(PlanContext context, Address service) {
-        return ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).contents().stream()
-                .filter(content -> !context.desiredAddresses(content.kind()).contains(content))
-                .map(
-                        content -> ServiceWarnings.SECRET_OR_CONFIG_MISSING
-                                .about(
-                                        service,
-                                        context.describe(service) + " uses the " + content.kind() + " \""
-                                                + ObjectNames.dockerName(content)
-                                                + "\", which the topology does not declare and a new swarm does not have.")
-                                .withHint(
-                                        "Declare it with `" + content.kind() + " "
-                                                + HclLiterals.string(ObjectNames.dockerName(content))
-                                                + " { value = ... }`. In a Compose file, `file:` can take the place of `external: true`."))
-                .toList();
+    private static Diagnostic contentWarning(PlanContext context, Address service, Address content) {
+        String name = ObjectNames.dockerName(content);
+        String detail = context.describe(service) + " uses the " + content.kind() + " \"" + name
+                + "\", which the topology does not declare and a new swarm does not have.";
+        return ServiceWarnings.SECRET_OR_CONFIG_MISSING
+                .about(service, detail)
+                .withHint("Declare it with `" + content.kind() + " " + HclLiterals.string(name)
+                        + " { value = ... }`. In a Compose file, `file:` can take the place of `external: true`.");
     }
 }

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Guesses which host names a service connects to. A bare word is often a user's or a database's name, so it counts only
- * in a URL, with a port or as a host setting.
+ * Guesses which host names a service connects to, from its command line, variables or configuration files. It finds
+ * {@code db} in {@code postgres://db/shop}, in {@code db:5432} and in {@code DB_HOST=db}. A bare word does not count,
+ * because it is often the name of a user or a database.
  */
 public final class HostMentions {
     /** A name that is neither the scheme nor the user of a URL. */

@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a plan's change of a service does to its tasks, wherever they run. Source: {@code IsTaskDirty} in SwarmKit's
- * manager/orchestrator/task.go.
+ * Works out whether a plan's change of a service stops its tasks. For example, a new image restarts all tasks, a new
+ * constraint only moves the tasks on nodes that no longer match, and a new service label stops none. The rules are
+ * those of {@code IsTaskDirty} in SwarmKit's manager/orchestrator/task.go.
  *
  * @param before the service's attributes before the apply; empty if it does not exist
  */
@@ -75,7 +76,10 @@ public record ServiceUpdate(Address address, Optional<Entries> before, Change ch
         }
     }
 
-    /** Returns the effects of sending its spec to a service. One that the plan creates anew has no tasks yet. */
+    /**
+     * Returns the effects of the step that sends a service's spec to the swarm. A new or replaced service has no tasks
+     * to stop.
+     */
     static List<Effect> effects(Address address, PlanContext context) {
         ServiceUpdate update = new ServiceUpdate(address, context.valuesBefore(address), context.change(address));
         if (update.before.isEmpty() || update.change instanceof Change.Replace) {
@@ -93,7 +97,10 @@ public record ServiceUpdate(Address address, Optional<Entries> before, Change ch
         return effects;
     }
 
-    /** The plan does not compare a service whose creation it resumes, or that it could not read. */
+    /**
+     * Returns whether every task may restart. That is assumed if the plan has no reliable differences: when it resumes
+     * a creation, or could not read the service.
+     */
     private boolean restartsTasks(PlanContext context) {
         return !(change instanceof Change.Update update)
                 || replacesTasks(update)

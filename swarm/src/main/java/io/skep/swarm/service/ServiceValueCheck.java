@@ -47,12 +47,13 @@ record ServiceValueCheck(EvaluatedBlock block) {
                 && amounts.get("memory") instanceof Numeric memory) {
             long bytes = memory.number().longValue();
             if (bytes > 0 && bytes < MIN_MEMORY) {
+                long probablyMeantMegabytes = bytes > 4 && bytes < MAX_PLAUSIBLE_MEGABYTES ? bytes : 512;
                 error(
                         "resources." + kind + ".memory",
                         "Too little memory",
                         "memory is " + bytes
                                 + " bytes, but Docker requires at least 4 MiB. Give the size a unit, as in \""
-                                + (bytes > 4 && bytes < MAX_PLAUSIBLE_MEGABYTES ? bytes : 512) + "m\" or \"2g\".");
+                                + probablyMeantMegabytes + "m\" or \"2g\".");
             }
         }
     }
@@ -83,9 +84,7 @@ record ServiceValueCheck(EvaluatedBlock block) {
                     "Invalid mount",
                     "\"" + source + "\" is a path, not the name of a volume. To mount a directory of the host, add"
                             + " type = \"bind\" to the mount block.");
-        } else if (type.equals("bind")
-                ? isRelative(source)
-                : type.equals("volume") && source.matches("(\\.\\.?|~)/.*")) {
+        } else if (isRelativeSource(type, source)) {
             error(
                     path + ".source",
                     "Invalid mount",
@@ -93,6 +92,18 @@ record ServiceValueCheck(EvaluatedBlock block) {
                             + " type = \"bind\" and an absolute path. For a file of yours, use a config block, and for"
                             + " data a volume, as in source = \"data\".");
         }
+    }
+
+    /**
+     * A volume's name has no slash, so it counts as a path only if it starts with {@code ./}, {@code ../} or
+     * {@code ~/}.
+     */
+    private static boolean isRelativeSource(String type, String source) {
+        return switch (type) {
+            case "bind" -> isRelative(source);
+            case "volume" -> source.matches("(\\.\\.?|~)/.*");
+            default -> false;
+        };
     }
 
     /** A template or a Windows path may be absolute without a leading slash. */

@@ -18,10 +18,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Loads a stack that has an {@code adapt} block, with the attributes that follow from its files: it builds, and the variables
- * that seem to be passwords are sensitive.
+ * Loads a stack that has an {@code adapt} block. Such a stack gets two defaults: {@code build} is true, and the
+ * variables that seem to be passwords are added to {@code sensitive}.
  *
- * @param loader loads a stack with the attributes as they are
+ * <p>A sensitive variable cannot be used where skep must interpret its value, as in a port number. So the stack is
+ * loaded with all candidates hidden, and if that fails, with as many as possible. A password that stays visible gets a
+ * warning.
+ *
+ * @param loader loads a block without adding these defaults
  */
 record AdaptedLoad(EvaluatedBlock block, Function<EvaluatedBlock, List<Resource>> loader) {
 
@@ -40,7 +44,7 @@ record AdaptedLoad(EvaluatedBlock block, Function<EvaluatedBlock, List<Resource>
         List<String> literal = PasswordVariables.literalNames(passwords);
         LoadAttempt attempt = hideAsManyAsPossible(
                 Stream.concat(literal.stream(), unset.stream()).toList());
-        // The block says that the files were written for docker compose.
+        // An adapt block says that the files were written for docker compose, so docker stack deploy is irrelevant.
         attempt.diagnostics().list().stream()
                 .filter(diagnostic -> !StackWarnings.DIFFERS_FROM_STACK_DEPLOY.matches(diagnostic))
                 .forEach(block.diagnostics()::add);
@@ -55,7 +59,10 @@ record AdaptedLoad(EvaluatedBlock block, Function<EvaluatedBlock, List<Resource>
         return attempt.resources();
     }
 
-    /** Tries the names one by one only if one of them is used where skep must interpret it, as in a port. */
+    /**
+     * Hides all names at once if that works. Otherwise it adds them one by one, and skips each that makes the load
+     * fail.
+     */
     private LoadAttempt hideAsManyAsPossible(List<String> names) {
         LoadAttempt all = load(names);
         if (!all.failed() || names.isEmpty()) {

@@ -15,8 +15,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Refuses a plan that would newly publish a port which a Compose file keeps to loopback, because a swarm publishes it on all
- * addresses. Accepting the hazard is the consent. A service that already publishes the port keeps it, and the hazard.
+ * Refuses a plan that would newly publish a port which a Compose file binds to a loopback address, as in
+ * {@code 127.0.0.1:5432:5432}. A swarm would publish that port on all addresses.
+ *
+ * <p>The user can allow it by accepting the warning {@code port-on-all-addresses}. A service that already publishes the
+ * port is not refused, and keeps the warning.
  *
  * @param state the state that the plan was made for
  */

@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What references into a stack yield, by the keys of its Compose files.
+ * The values of references into a stack, such as {@code stack.shop.services.web} and {@code stack.shop.volumes.db}.
+ * Each such value is a {@link Part}, named by its key in the Compose files.
  *
- * @param model the merged files
+ * @param model the merged Compose files
  * @param resources the resources that the stack declares
  */
 record StackParts(Mapping model, StackNames names, List<Resource> resources) {
@@ -75,20 +76,25 @@ record StackParts(Mapping model, StackNames names, List<Resource> resources) {
         return parts;
     }
 
-    /** Returns what a reference would yield if the resource had a block of its own. */
+    /**
+     * Returns the same value as a reference to a block of that type, or empty if the stack does not declare the
+     * resource.
+     */
     private Optional<Part> declared(BlockType type, Address address) {
         return resources.stream()
                 .filter(resource -> resource.address().equals(address))
                 .findFirst()
-                .map(resource -> {
-                    Entries value = UnsetVariables.unmark(resource).spec();
-                    for (String output : type.outputs()) {
-                        value = value.with(
-                                output,
-                                Value.Later.of(new Value.Origin(address.toString(), output), type.outline(output)));
-                    }
-                    return new Part(value.overlaidWith(identity(address)), Optional.of(address));
-                });
+                .map(resource -> toPart(type, resource));
+    }
+
+    private static Part toPart(BlockType type, Resource resource) {
+        Address address = resource.address();
+        Entries value = UnsetVariables.unmark(resource).spec();
+        for (String output : type.outputs()) {
+            Value.Origin origin = new Value.Origin(address.toString(), output);
+            value = value.with(output, Value.Later.of(origin, type.outline(output)));
+        }
+        return new Part(value.overlaidWith(identity(address)), Optional.of(address));
     }
 
     private static Entries identity(Address address) {

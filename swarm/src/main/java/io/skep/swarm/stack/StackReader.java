@@ -34,6 +34,7 @@ import io.skep.swarm.stack.convert.StackConverter;
 import io.skep.swarm.stack.convert.StackModel;
 import io.skep.swarm.stack.convert.StackSpec;
 import io.skep.swarm.stack.convert.UnsupportedKeys;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** Reads the Compose files of a {@code stack} block once, and reports their problems to the block. */
+/**
+ * Turns a {@code stack} block into resources. It reads and validates the Compose files, applies the {@code adapt} block
+ * if there is one, and converts the result. Problems are reported to the block's diagnostics.
+ *
+ * @param marks keeps track of sensitive values while the files are interpolated
+ * @param unknowns does the same for values that are unknown until apply
+ */
 record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unknowns) {
 
     /** Returns a reader that substitutes sensitive values as they are, and reports nothing. */
@@ -57,7 +64,10 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
                         : block.address());
     }
 
-    /** Returns the stack, without the aliases that only its resources tell. */
+    /**
+     * Returns the stack before its conversion. It lacks the network aliases that {@code adapt} adds, because those
+     * depend on the converted resources.
+     */
     Optional<StackModel> model() {
         return project()
                 .map(project -> toStack(
@@ -80,7 +90,10 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         return new StackConverter(toStack(project, model, reader), block, spec(), project.directory()).convert();
     }
 
-    /** Leaves out the builds, whose contexts take time to read. */
+    /**
+     * Converts the stack only to see which host names it uses. This reports nothing, and skips the builds, whose
+     * contexts take time to read.
+     */
     private List<Resource> convertQuietly(ComposeProject project, Mapping model) {
         Diagnostics ignored = new Diagnostics();
         EvaluatedBlock unbuilt =
@@ -120,51 +133,28 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
     /** Returns the files as they are written, or empty if they or the block have errors. */
     Optional<ComposeProject> project() {
         StackSpec spec = spec();
-        SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
         List<String> paths = composePaths(spec.compose());
         if (paths.isEmpty()) {
-            block.diagnostics()
-                    .error(
-                            "Incorrect value type",
-                            "\"compose\" must be a file path or a list of file paths"
-                                    + (OpaqueValues.containsSecret(spec.compose())
-                                            ? ", and cannot be sensitive."
-                                            : "."),
-                            composeLocation);
+            reportInvalidPaths(spec);
             return Optional.empty();
         }
-        SensitiveAttributes.reject(block, "name", spec.name());
-        SensitiveAttributes.reject(block, "sensitive", block.body().get("sensitive"));
-        if (OpaqueValues.containsUnknown(spec.name())) {
-            block.diagnostics()
-                    .error(
-                            "Value not known until apply",
-                            "The name of " + block.address()
-                                    + " is known only after apply, but its resources are named after it.",
-                            block.sourceRanges().getOrDefault("name", block.range()));
-        }
-        if (spec.adapt() instanceof Entries adapt) {
-            adapt.entries().forEach((name, value) -> SensitiveAttributes.reject(block, "adapt." + name, value));
-        }
-        Value environment = spec.environment();
-        if (!(environment instanceof Entries) && OpaqueValues.containsUnknown(environment)) {
-            block.diagnostics()
-                    .add(Diagnostic.error(
-                                    "Value not known until apply",
-                                    "The environment of " + block.address()
-                                            + " is unknown as a whole until apply, but skep needs the names of its variables to plan the stack.",
-                                    block.sourceRanges().getOrDefault("environment", block.range()))
-                            .withHint("Write the map out, with such values inside it."));
+        checkAttributes(spec);
+        if (!(spec.environment() instanceof Entries) && OpaqueValues.containsUnknown(spec.environment())) {
+            reportUnknownEnvironment();
             return Optional.empty();
         }
+        return load(spec, paths);
+    }
+
+    private Optional<ComposeProject> load(StackSpec spec, List<String> paths) {
         ComposeReader reader = new ComposeReader(
                 block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
         ComposeVariables variables = reader.withDotEnv(
-                new ComposeVariables(environment, block.files().environment(), Map.of(), marks, unknowns),
+                new ComposeVariables(spec.environment(), block.files().environment(), Map.of(), marks, unknowns),
                 spec.sensitiveNames(),
                 FilePaths.directoryOf(paths.getFirst()),
-                composeLocation);
-        Mapping merged = new ComposeFiles(reader).load(paths, variables, composeLocation);
+                locationOf("compose"));
+        Mapping merged = new ComposeFiles(reader).load(paths, variables, locationOf("compose"));
         Diagnostics misplaced = new Diagnostics();
         new UnknownPlaces(unknowns, misplaced).check(merged);
         if (misplaced.hasErrors()) {
@@ -173,34 +163,67 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         }
         Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences()).normalize(merged);
         ComposeSchema.validate(model, ServiceKeys.all(), block.diagnostics());
-        if (!block.diagnostics().hasErrors()
-                && Stream.of("services", "secrets", "configs").noneMatch(model.entries()::containsKey)) {
-            block.diagnostics()
-                    .error(
-                            "Empty Compose file",
-                            "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.",
-                            model.range());
-        }
+        rejectIfEmpty(model);
         if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
             return Optional.empty();
         }
-        return Optional.of(new ComposeProject(
-                block.files(),
-                paths,
-                names().stack().name(),
-                model,
-                List.copyOf(spec.profiles().known()),
-                variables,
-                reader));
+        List<String> profiles = List.copyOf(spec.profiles().known());
+        return Optional.of(
+                new ComposeProject(block.files(), paths, names().stack().name(), model, profiles, variables, reader));
     }
 
+    private void reportInvalidPaths(StackSpec spec) {
+        String ending = OpaqueValues.containsSecret(spec.compose()) ? ", and cannot be sensitive." : ".";
+        String detail = "\"compose\" must be a file path or a list of file paths" + ending;
+        block.diagnostics().error("Incorrect value type", detail, locationOf("compose"));
+    }
+
+    /** Reports the attributes that planning must read, but that are sensitive or unknown. */
+    private void checkAttributes(StackSpec spec) {
+        SensitiveAttributes.reject(block, "name", spec.name());
+        SensitiveAttributes.reject(block, "sensitive", block.body().get("sensitive"));
+        if (OpaqueValues.containsUnknown(spec.name())) {
+            String detail = "The name of " + block.address()
+                    + " is known only after apply, but its resources are named after it.";
+            block.diagnostics().error("Value not known until apply", detail, locationOf("name"));
+        }
+        if (spec.adapt() instanceof Entries adapt) {
+            adapt.entries().forEach((name, value) -> SensitiveAttributes.reject(block, "adapt." + name, value));
+        }
+    }
+
+    private void reportUnknownEnvironment() {
+        String detail = "The environment of " + block.address()
+                + " is unknown as a whole until apply, but skep needs the names of its variables to plan the stack.";
+        block.diagnostics()
+                .add(Diagnostic.error("Value not known until apply", detail, locationOf("environment"))
+                        .withHint("Write the map out, with such values inside it."));
+    }
+
+    /** A file that was truncated by accident must not remove all services. */
+    private void rejectIfEmpty(Mapping model) {
+        boolean isEmpty = Stream.of("services", "secrets", "configs").noneMatch(model.entries()::containsKey);
+        if (isEmpty && !block.diagnostics().hasErrors()) {
+            String detail =
+                    "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.";
+            block.diagnostics().error("Empty Compose file", detail, model.range());
+        }
+    }
+
+    private SourceRange locationOf(String attribute) {
+        return block.sourceRanges().getOrDefault(attribute, block.range());
+    }
+
+    /** Returns the paths in the {@code compose} attribute, or none if any of its values is not a plain string. */
     private static List<String> composePaths(Value compose) {
         List<Value> values = compose instanceof Items(var items) ? items : List.of(compose);
-        List<String> paths = values.stream()
-                .flatMap(path -> path instanceof Value.Text(String text)
-                        ? Optional.of(new FilePaths("").rebase(text)).stream()
-                        : Optional.<String>empty().stream())
-                .toList();
-        return paths.size() == values.size() ? paths : List.of();
+        List<String> paths = new ArrayList<>();
+        for (Value value : values) {
+            if (!(value instanceof Value.Text(String path))) {
+                return List.of();
+            }
+            paths.add(new FilePaths("").rebase(path));
+        }
+        return paths;
     }
 }

@@ -5,14 +5,22 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds how many spans can be under way at once. By Dilworth's theorem, that is the least number of sequences into which they can be
- * divided. Each span that is given a predecessor of its own saves one sequence, so this is a maximum matching.
+ * Finds the largest number of {@link Span}s that can be under way at once.
+ *
+ * <p>For example, c follows both a and b, and a and b are not ordered. The spans can be divided into the sequences (a,
+ * c) and (b), and no fewer. So at most two are under way at once. By Dilworth's theorem, those two numbers are always
+ * equal.
+ *
+ * <p>To find the fewest sequences, each span starts as a sequence of its own. Every span that can be appended to a
+ * predecessor with no successor yet saves one sequence. That is a maximum bipartite matching, found with augmenting
+ * paths.
  */
 final class Concurrency {
 
     private static final int NONE = -1;
 
     private final List<Span> spans;
+    /** For each span, the index of the next span in its sequence, or {@link #NONE}. */
     private final int[] successors;
 
     private Concurrency(List<Span> spans) {
@@ -32,7 +40,12 @@ final class Concurrency {
         return sequences;
     }
 
-    /** Takes a free predecessor, or else one whose successor can find another. */
+    /**
+     * Appends a span to a predecessor, and returns whether that succeeded. If all its predecessors are taken, it tries
+     * to free one by moving that predecessor's successor elsewhere.
+     *
+     * @param tried the predecessors that this search has already tried to free
+     */
     private boolean findPredecessor(int span, BitSet tried) {
         for (int other = spans.size() - 1; other >= 0; other--) {
             if (successors[other] == NONE && spans.get(span).follows(spans.get(other))) {

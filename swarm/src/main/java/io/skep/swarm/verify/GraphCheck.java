@@ -19,8 +19,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Refuses a plan whose finished graph allows any order of steps that breaks guarantee 4, 13 or 22. It shares no
- * code with the rules that add the edges, so it also catches their mistakes.
+ * Double-checks the finished graph, and refuses the plan if the executor could run its steps in an order that breaks
+ * one of these guarantees:
+ *
+ * <ul>
+ *   <li>The managers keep their quorum (guarantee 4).
+ *   <li>At most {@code upgrade.batch} nodes are out of service at once (guarantee 13).
+ *   <li>Nothing is lost for good until the plan's creations and updates have succeeded (guarantee 22).
+ * </ul>
+ *
+ * <p>It shares no code with the rules that add the edges, so it also catches their mistakes.
  */
 public final class GraphCheck implements OrderRule {
 
@@ -38,22 +46,31 @@ public final class GraphCheck implements OrderRule {
         List<Span> outages = Span.outages(graph);
         new QuorumCheck(graph, context)
                 .findViolation(outages)
-                .ifPresent(
-                        violation -> errors.add(
-                                Diagnostic.error("The swarm would lose its quorum", violation)
-                                        .withHint(
-                                                "Bring all managers back online, or add a manager first. If all respond, change them in separate applies.")));
-        exceededBatch(outages, context)
-                .ifPresent(violation ->
-                        errors.add(Diagnostic.error("Several nodes would be out of service at once", violation)
-                                .withHint(SPLIT)));
-        earlyLoss(graph, context)
-                .ifPresent(violation -> errors.add(Diagnostic.error("Something would be lost too early", violation)
-                        .withHint(SPLIT)));
+                .map(GraphCheck::quorumError)
+                .ifPresent(errors::add);
+        exceededBatch(outages, context).map(GraphCheck::batchError).ifPresent(errors::add);
+        earlyLoss(graph, context).map(GraphCheck::lossError).ifPresent(errors::add);
         return errors;
     }
 
-    /** Guarantee 13: no more nodes that were in service, and are meant to be again, are down at once than the batch allows. */
+    private static Diagnostic quorumError(String violation) {
+        return Diagnostic.error("The swarm would lose its quorum", violation)
+                .withHint("Bring all managers back online, or add a manager first."
+                        + " If all respond, change them in separate applies.");
+    }
+
+    private static Diagnostic batchError(String violation) {
+        return Diagnostic.error("Several nodes would be out of service at once", violation)
+                .withHint(SPLIT);
+    }
+
+    private static Diagnostic lossError(String violation) {
+        return Diagnostic.error("Something would be lost too early", violation).withHint(SPLIT);
+    }
+
+    /**
+     * Describes a violation of {@code upgrade.batch}. Only nodes that are in service before and after the apply count.
+     */
     private static Optional<String> exceededBatch(List<Span> outages, PlanContext context) {
         List<Span> counted = outages.stream()
                 .filter(outage -> servesBeforeAndAfter(outage.node(), context))
@@ -65,9 +82,11 @@ public final class GraphCheck implements OrderRule {
         int concurrent = Concurrency.of(counted);
         List<String> names =
                 counted.stream().map(outage -> outage.node().label()).distinct().toList();
+        if (Math.min(concurrent, names.size()) <= batch) {
+            return Optional.empty();
+        }
         return Optional.of(concurrent + " of the nodes " + Wording.list(names, MAX_LISTED)
-                        + " could be down together, but upgrade.batch is " + batch + ".")
-                .filter(_ -> Math.min(concurrent, names.size()) > batch);
+                + " could be down together, but upgrade.batch is " + batch + ".");
     }
 
     private static boolean servesBeforeAndAfter(Address node, PlanContext context) {
@@ -78,12 +97,18 @@ public final class GraphCheck implements OrderRule {
                 && context.desiredAddresses(Kinds.NODE).contains(node);
     }
 
-    /** Guarantee 22: a loss waits for every step that creates or changes something, unless such a step waits for it. */
+    /**
+     * Describes a loss, such as the deletion of a host, that does not wait for all steps that create or update
+     * something. A loss is exempt if one of those steps waits for it, as when a new host needs the old one's name.
+     */
     private static Optional<String> earlyLoss(StepGraph graph, PlanContext context) {
         Predicate<Node> builds = node -> context.change(node.step().address()).builds();
         List<Node> building = graph.steps().stream().filter(builds).toList();
+        if (building.isEmpty()) {
+            return Optional.empty();
+        }
         Predicate<Node> isNeededGone = graph.awaitedBy(building);
-        for (Node loss : building.isEmpty() ? List.<Node>of() : graph.steps()) {
+        for (Node loss : graph.steps()) {
             if (loss.isLoss() && !builds.test(loss) && !isNeededGone.test(loss)) {
                 Optional<Node> unfinished = building.stream()
                         .filter(graph.awaitedBy(List.of(loss)).negate())

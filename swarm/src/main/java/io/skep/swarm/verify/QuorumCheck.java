@@ -17,7 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Guarantee 4: only one manager at a time restarts, joins or leaves, and none does so at a moment when the quorum needs it. */
+/**
+ * Checks that only one manager at a time restarts, joins or leaves, and that none restarts or leaves while the quorum
+ * needs it (guarantee 4). It sorts the managers' changes, and replays them on the managers that the refresh found.
+ *
+ * <p>For example, of the managers m1, m2 and m3, m3 is down. A restart of m1 would leave one of three reachable, which
+ * is a violation. If m4 and m5 join first, it leaves three of five, which is none.
+ */
 final class QuorumCheck {
 
     private final StepGraph graph;
@@ -43,6 +49,10 @@ final class QuorumCheck {
     Optional<String> findViolation(List<Span> outages) {
         List<Span> changes = new ArrayList<>(membershipChanges());
         outages.stream().filter(this::restartsManager).forEach(changes::add);
+        return findOverlap(changes).or(() -> replay(inOrder(changes)));
+    }
+
+    private static Optional<String> findOverlap(List<Span> changes) {
         for (Span one : changes) {
             for (Span other : changes) {
                 if (!one.node().equals(other.node()) && !one.follows(other) && !other.follows(one)) {
@@ -51,10 +61,17 @@ final class QuorumCheck {
                 }
             }
         }
-        return replay(changes.stream()
-                .sorted(Comparator.comparingLong(
-                        span -> changes.stream().filter(span::follows).count()))
-                .toList());
+        return Optional.empty();
+    }
+
+    private static List<Span> inOrder(List<Span> changes) {
+        return changes.stream()
+                .sorted(Comparator.comparingLong(change -> countPredecessors(change, changes)))
+                .toList();
+    }
+
+    private static long countPredecessors(Span change, List<Span> changes) {
+        return changes.stream().filter(change::follows).count();
     }
 
     private boolean isBroughtBack(Address node) {
@@ -88,31 +105,39 @@ final class QuorumCheck {
                         .noneMatch(step -> step.has(Effect.DemotesNode.class));
     }
 
-    /** A swarm of one or two managers cannot keep its quorum through a restart in any order, so that is for the plan to warn of. */
+    /**
+     * Applies the changes in order to {@link #managers} and {@link #reachable}, and describes one that costs the
+     * quorum.
+     */
     private Optional<String> replay(List<Span> changes) {
-        Optional<String> early = Optional.empty();
+        Optional<String> earlyDemotion = Optional.empty();
         for (Span change : changes) {
             Address node = change.node();
             boolean hadQuorum = hasQuorum(reachable.size());
             if (change.cause() instanceof Effect.DemotesNode) {
                 managers.remove(node);
                 reachable.remove(node);
-                if (hadQuorum && !hasQuorum(reachable.size()) && early.isEmpty()) {
-                    early = Optional.of(
+                if (hadQuorum && !hasQuorum(reachable.size()) && earlyDemotion.isEmpty()) {
+                    earlyDemotion = Optional.of(
                             "The other managers would have no quorum once " + node.label() + " is demoted.");
                 }
             } else if (change.cause() instanceof Effect.PromotesNode || change.cause() instanceof Effect.JoinsSwarm) {
                 managers.add(node);
                 reachable.add(node);
-            } else if (hadQuorum
-                    && managers.size() > 2
-                    && reachable.contains(node)
-                    && !hasQuorum(reachable.size() - 1)) {
+            } else if (hadQuorum && restartLosesQuorum(node)) {
                 return Optional.of("The other managers would have no quorum while " + node.label() + " restarts.");
             }
         }
-        // Without a quorum at the end, the plan dissolves the swarm, or the demotion itself will refuse.
-        return early.filter(_ -> hasQuorum(reachable.size()));
+        // Without a quorum at the end, no order is better: the plan dissolves the swarm, or the demotion will refuse.
+        return hasQuorum(reachable.size()) ? earlyDemotion : Optional.empty();
+    }
+
+    /**
+     * Swarms of one or two managers are exempt, because no order keeps their quorum through a restart. The plan warns
+     * instead.
+     */
+    private boolean restartLosesQuorum(Address node) {
+        return managers.size() > 2 && reachable.contains(node) && !hasQuorum(reachable.size() - 1);
     }
 
     private boolean hasQuorum(int responding) {

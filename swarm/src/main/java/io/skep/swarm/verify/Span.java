@@ -9,10 +9,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The steps from {@code start} to {@code end}, during which something happens to a node. */
+/**
+ * The steps during which one node is down or changes its role, as {@link GraphCheck} finds them in a finished graph.
+ *
+ * @param cause the effect that begins the span, such as a drain or a demotion
+ * @param beforeStart tests whether {@code start} waits for a given step
+ */
 record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> beforeStart) {
 
     static Span of(StepGraph graph, Address node, Effect cause, Node start, Node end) {
@@ -25,8 +29,8 @@ record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> be
     }
 
     /**
-     * Returns the times for which nodes are down and then come back. A drain lasts until the node has returned, and includes the restarts
-     * that follow it. A restart without a drain lasts for its own step.
+     * Returns the spans in which a node goes down and comes back. A drain's span lasts until the node has returned, and
+     * includes the restarts in between. A restart without a drain is a span of one step.
      */
     static List<Span> outages(StepGraph graph) {
         List<Span> outages = new ArrayList<>();
@@ -42,12 +46,12 @@ record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> be
         }
         for (Node step : graph.steps()) {
             for (Effect effect : step.effects()) {
-                if (effect instanceof Effect.EngineDown
-                        && !isWithin(
-                                graph,
-                                step,
-                                Optional.ofNullable(drains.get(effect.subject().node())))) {
-                    outages.add(of(graph, effect.subject().node(), effect, step, step));
+                if (effect instanceof Effect.EngineDown) {
+                    Address node = effect.subject().node();
+                    Span drain = drains.get(node);
+                    if (drain == null || !drain.contains(graph, step)) {
+                        outages.add(of(graph, node, effect, step, step));
+                    }
                 }
             }
         }
@@ -62,8 +66,7 @@ record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> be
                 .orElse(steps.getLast());
     }
 
-    private static boolean isWithin(StepGraph graph, Node step, Optional<Span> drain) {
-        return drain.filter(span -> graph.comesAfter(step, span.start) && graph.comesAfter(span.end, step))
-                .isPresent();
+    private boolean contains(StepGraph graph, Node step) {
+        return graph.comesAfter(step, start) && graph.comesAfter(end, step);
     }
 }

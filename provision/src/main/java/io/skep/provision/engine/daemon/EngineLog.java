@@ -30,31 +30,37 @@ final class EngineLog {
                 .toList();
     }
 
-    /** Splits the log into runs of the engine. A run that was told to stop did not fail, so it and all before it are left out. */
+    /**
+     * Splits the log into runs of the engine, and returns those after the last orderly shutdown. A run that was told to
+     * stop did not fail, so it cannot explain the failure.
+     */
     private static List<List<String>> runsSinceShutdown(String log) {
         List<List<String>> runs = new ArrayList<>(List.of(new ArrayList<>()));
-        boolean stopping = false;
-        boolean stopped = false;
+        boolean isShuttingDown = false;
+        boolean hasShutDown = false;
         for (String line :
                 log.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
             boolean starts = UNIT_START.matcher(line).matches() || line.contains("\"Starting up\"");
             // Without systemd, an engine that rejects its settings prints nothing but the reason.
-            if (starts || (stopped && level(line).isEmpty())) {
-                if (stopping) {
+            if (starts || (hasShutDown && level(line).isEmpty())) {
+                if (isShuttingDown) {
                     runs.clear();
                 }
                 runs.add(new ArrayList<>());
-                stopping = false;
-                stopped = false;
+                isShuttingDown = false;
+                hasShutDown = false;
             }
-            stopping |= line.contains("Processing signal") || line.startsWith("Stopping ");
-            stopped |= stopping && line.contains("Daemon shutdown complete");
+            isShuttingDown |= line.contains("Processing signal") || line.startsWith("Stopping ");
+            hasShutDown |= isShuttingDown && line.contains("Daemon shutdown complete");
             runs.getLast().add(line);
         }
         return runs;
     }
 
-    /** dockerd prints the error that ends it without a level. Errors that it only logs are often harmless. */
+    /**
+     * Returns the most telling lines of a run: a crash, or else fatal errors, or else logged errors, which are often
+     * harmless. dockerd prints the error that ends it without a log level, so such a line counts as fatal.
+     */
     private static List<String> causes(List<String> run) {
         List<String> crashes = run.stream()
                 .filter(line -> line.startsWith("panic: ") || line.startsWith("fatal error: "))

@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,9 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The values that {@code daemon.json} had before the topology set them, which return when the topology no longer does. They may
- * hold credentials, so they are recorded only on the host, for root, before the file is changed. An entry stays after its value has
- * returned, so that the step can be repeated, and is replaced when the topology takes the setting over again.
+ * Remembers the values that {@code daemon.json} had before the topology set them, and restores them when the topology
+ * stops setting them. For example, a host has {@code "log-driver": "journald"} and the topology sets {@code log_driver
+ * = "local"}. If that line is removed later, the host gets {@code journald} back.
+ *
+ * <p>The values may hold credentials, so they are kept only on the host, in {@link #RECORD}, which only root can read.
+ * They are written before {@code daemon.json} is changed. An entry stays after its value is restored, so that the step
+ * can be repeated. It is replaced when the topology takes the setting over again.
  */
 public final class OriginalSettings {
 
@@ -37,7 +42,10 @@ public final class OriginalSettings {
     /** The log driver that the original log options were meant for. Another may reject them. */
     private static final String LOG_OPTS_DRIVER = "log_opts_driver";
 
-    /** What the plan knew about a value on the host. Saved plans store these constants. */
+    /**
+     * How a setting's value on the host compared with the desired value when the plan was made. Saved plans store these
+     * constants.
+     */
     private static final class Takeover {
         /** It was the desired one already. */
         static final String SAME = "same";
@@ -100,9 +108,7 @@ public final class OriginalSettings {
         SortedMap<String, String> takeovers = new TreeMap<>(Values.textMapOf(spec, TAKES_OVER));
         takeovers
                 .entrySet()
-                .removeIf(takeover -> !takeover.getValue().equals(Takeover.SAME)
-                        && valueIn(file, takeover.getKey())
-                                .equals(JsonValues.toJson(desired.getOrDefault(takeover.getKey(), Value.NOTHING))));
+                .removeIf(takeover -> isWrittenBySkep(takeover.getKey(), takeover.getValue(), file, desired));
         if (takeovers.isEmpty()) {
             return;
         }
@@ -126,6 +132,15 @@ public final class OriginalSettings {
         if (!after.equals(before)) {
             host.connection().upload(JsonValues.toBytes(after), RECORD, "0600");
         }
+    }
+
+    /**
+     * Returns whether the file has the desired value only because an earlier attempt of the step wrote it, so that it
+     * is no original.
+     */
+    private static boolean isWrittenBySkep(String name, String takeover, ObjectNode file, Map<String, Value> desired) {
+        JsonNode desiredValue = JsonValues.toJson(desired.getOrDefault(name, Value.NOTHING));
+        return !takeover.equals(Takeover.SAME) && valueIn(file, name).equals(desiredValue);
     }
 
     /** Returns the files with the original values of the removed settings. A host without a record has none. */

@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The containers on a host that are no swarm tasks, and that nothing else would start again after a restart. A record on the host
- * lists them until they run, so it outlasts skep and a reboot. It also lists the stopped containers that are kept from starting with
- * the engine.
+ * Starts a host's standalone containers again after skep has restarted its engine or machine. Without a restart policy,
+ * they would stay stopped.
+ *
+ * <p>Before the restart, the running containers are written to the file {@link #RECORD} on the host. They stay listed
+ * until they run again, so the list survives a reboot and an interrupted apply. The file also lists stopped containers
+ * that must not start with the engine.
  */
 public record StandaloneContainers(EngineHost host) {
 
@@ -32,7 +35,9 @@ public record StandaloneContainers(EngineHost host) {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
-    /** A node has this output from before its drain until its outage is over. */
+    /**
+     * The output {@code before_upgrade} of a node, which is set from just before its drain until it is active again.
+     */
     private record NodeInOutage(Entries beforeUpgrade) {
         static final SpecReader<NodeInOutage> READER = SpecReader.of(NodeInOutage.class);
     }

@@ -6,7 +6,14 @@ import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.spec.VersionNote.Topic;
 import java.util.Optional;
 
-/** What a plan does to the containerd beside an engine. Docker's packages have one containerd for all versions of the engine. */
+/**
+ * What a plan does to the containerd of an engine, which decides some warnings about versions. Docker's repository has
+ * one {@code containerd.io} package for all engine versions, so installing even an old engine can bring the newest
+ * containerd.
+ *
+ * @param engine the change of the engine's version
+ * @param reading what the refresh saw on the host; empty if it was not read
+ */
 record ContainerdMove(EngineMove engine, Optional<EngineSurvey.Reading> reading) {
 
     static ContainerdMove of(PlanContext context, EngineMove engine) {

@@ -13,8 +13,11 @@ import io.skep.provision.warning.EngineWarnings;
 import java.util.List;
 
 /**
- * Tells in the plan of a {@code live-restore} that the apply's preflight will refuse. It is no error, because the file can
- * be corrected before the plan is applied. {@link VersionWarnings} provides the survey.
+ * Warns that a node's own {@code daemon.json} enables {@code live-restore}, which Docker does not allow in a swarm. The
+ * apply's preflight checks will refuse it. The plan only warns, because the file can still be corrected before the
+ * apply.
+ *
+ * <p>This reads the {@link EngineSurvey} that {@link VersionWarnings} provides.
  */
 public final class LiveRestoreWarning implements PlanCheck {
 

@@ -11,13 +11,14 @@ import io.skep.plans.text.value.Value;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.StorageChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Refuses a new {@code data_root} or {@code storage_driver} for a node that stays in its swarm. {@link StorageChange} refuses that
- * too, and what only the host can tell, but not before the plan has been approved.
+ * Refuses a new {@code data_root} or {@code storage_driver} for a node that stays in its swarm, because the engine
+ * would start without its membership. {@link StorageChange} makes a fuller check on the host during the apply. This one
+ * reports the common case in the plan.
  */
 public final class MembersKeepStorage implements PlanCheck {
     private static final String DATA_ROOT = "data_root";
@@ -25,13 +26,17 @@ public final class MembersKeepStorage implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        return context.desiredAddresses(EngineType.KIND).stream()
-                .filter(engine -> staysMember(context, engine.node()))
-                .flatMap(engine -> context.change(engine) instanceof Change.Update update && isRunning(update)
-                        ? update.differences().stream()
-                                .flatMap(difference -> refusal(context, engine, difference).stream())
-                        : Stream.empty())
-                .toList();
+        List<Diagnostic> errors = new ArrayList<>();
+        for (Address engine : context.desiredAddresses(EngineType.KIND)) {
+            if (staysMember(context, engine.node())
+                    && context.change(engine) instanceof Change.Update update
+                    && isRunning(update)) {
+                update.differences()
+                        .forEach(difference ->
+                                refusal(context, engine, difference).ifPresent(errors::add));
+            }
+        }
+        return errors;
     }
 
     private static boolean staysMember(PlanContext context, Address node) {
@@ -39,7 +44,7 @@ public final class MembersKeepStorage implements PlanCheck {
                 && (context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update);
     }
 
-    /** Only a running engine reports the values in use. Changing those of another may be its repair. */
+    /** Only a running engine reports the values in use. For a stopped engine, the change may be what repairs it. */
     private static boolean isRunning(Change.Update update) {
         return update.before().get(EngineSpec.RUNNING).equals(EngineSpec.TRUE);
     }

@@ -11,7 +11,10 @@ import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.OverwrittenSettings;
 import java.util.List;
 
-/** Warns of the settings that a plan overwrites on an existing engine. It is planned as a create, which lists no differences. */
+/**
+ * Warns of the settings that a plan overwrites when it adopts an existing engine. Such an engine is planned as a
+ * create, so the plan would not otherwise show the old values.
+ */
 public final class OverwrittenSettingsWarning implements PlanCheck {
 
     @Override

@@ -16,7 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Records in a plan why its engines restart. The changes do not show that for an existing engine that is planned as a create. */
+/**
+ * Records in a plan why each engine restarts, such as "its TLS settings or certificates", for the plan's impact
+ * section. The plan's changes do not always show the cause: an existing engine that skep adopts is planned as a create,
+ * without differences.
+ */
 public final class RestartCauses implements PlanCheck {
 
     private static final String KEY = "restart_causes";

@@ -17,13 +17,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The parts of an engine that can change, in the order of their steps. This is the one place that knows which changes restart it. */
+/**
+ * The parts of an engine that can change. Each part has a step of its own, and the steps run in this order. This is the
+ * one place that knows which changes restart the engine or its machine.
+ */
 public enum EnginePart {
+    /** The installed version, and where it comes from. */
     BINARIES,
+    /** {@code daemon.json}, TLS and the service's configuration. */
     SETTINGS,
+    /** The operating system's packages, as {@code patch_level} requests. */
     SYSTEM,
+    /** The restart or reboot that a host setting asks for. */
     HOST_SETTINGS,
+    /** The preloaded image archives. */
     IMAGES,
+    /** The members of the {@code docker} group. */
     USERS,
     /** Changes only the state, not the host. */
     STATE_ONLY;
@@ -53,11 +62,15 @@ public enum EnginePart {
         String attribute = topLevelAttribute(difference);
         return switch (of(attribute)) {
             case BINARIES, SYSTEM, HOST_SETTINGS -> true;
-            case SETTINGS ->
-                !DaemonSettings.isReloadable(Set.of(DaemonSettings.keyOf(attribute)
-                        .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"))));
+            case SETTINGS -> !DaemonSettings.isReloadable(Set.of(daemonJsonKey(difference)));
             case IMAGES, USERS, STATE_ONLY -> false;
         };
+    }
+
+    /** Returns {@code log-driver} both for the attribute {@code log_driver} and for {@code options["log-driver"]}. */
+    private static String daemonJsonKey(Difference difference) {
+        return DaemonSettings.keyOf(topLevelAttribute(difference))
+                .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"));
     }
 
     /** Returns the effects of the step that changes this part of an engine. */
@@ -83,7 +96,10 @@ public enum EnginePart {
         return effects;
     }
 
-    /** An interrupted change may have been one of any part, except that a patch level is read from the host. */
+    /**
+     * Returns whether this part's step restarts the engine for a difference. After an interrupted change, any part may
+     * be the unfinished one, except {@link #SYSTEM}, whose state is read from the host.
+     */
     private boolean restartsFor(Difference difference) {
         String attribute = topLevelAttribute(difference);
         return attribute.equals(EngineSpec.INTERRUPTED_CHANGE)
@@ -91,15 +107,15 @@ public enum EnginePart {
                 : of(attribute) == this && requiresRestart(difference);
     }
 
-    /** The host settings of an engine that is not in the state induce no difference. */
+    /** An engine that is not in the state has no differences, so this looks at the host settings themselves. */
     private boolean restartsForNewSettings(Address engine, PlanContext context) {
-        return this == HOST_SETTINGS
-                && context.change(engine) instanceof Change.Create create
-                && context.dependencies(engine).stream()
-                        .filter(setting -> EngineSpec.of(create.after())
-                                .restartsFor()
-                                .contains(setting.block().toString()))
-                        .anyMatch(setting -> !(context.change(setting) instanceof Change.NoOp));
+        if (this != HOST_SETTINGS || !(context.change(engine) instanceof Change.Create create)) {
+            return false;
+        }
+        return context.dependencies(engine).stream()
+                .filter(setting -> !(context.change(setting) instanceof Change.NoOp))
+                .map(setting -> setting.block().toString())
+                .anyMatch(block -> EngineSpec.of(create.after()).restartsFor().contains(block));
     }
 
     /** Returns whether a host that may be in use could not be asked about an engine that skep has never seen. */
@@ -136,13 +152,9 @@ public enum EnginePart {
         if (path.equals("options[\"features\"]")) {
             return !imageStore(difference.before()).equals(imageStore(difference.after()));
         }
-        return Set.of(
-                                "data_root",
-                                "storage_driver",
-                                EngineSpec.ROOTLESS,
-                                EngineSpec.OPTIONS,
-                                "options[\"userns-remap\"]")
-                        .contains(path)
+        Set<String> storagePaths = Set.of(
+                "data_root", "storage_driver", EngineSpec.ROOTLESS, EngineSpec.OPTIONS, "options[\"userns-remap\"]");
+        return storagePaths.contains(path)
                 || (path.startsWith("options[\"features\"]") && path.contains(StorageChange.IMAGE_STORE_FEATURE));
     }
 

@@ -9,11 +9,16 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.spec.VersionNote;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Refuses a change of settings after which an engine would start without its containers, volumes or swarm membership. */
+/**
+ * Refuses a change of {@code daemon.json} after which an engine would start without its containers, volumes or swarm
+ * membership. Four settings move an engine's storage: {@code data-root}, {@code userns-remap}, {@code storage-driver}
+ * and the containerd image store. Losing sight of images is allowed, because they can be pulled again.
+ */
 public final class StorageChange {
 
     static final String IMAGE_STORE_FEATURE = "containerd-snapshotter";
@@ -62,20 +67,21 @@ public final class StorageChange {
         }
     }
 
+    /** Fails if the engine is a swarm node or has containers. */
     private void checkUnused() {
         boolean swarmMember = !running.swarmState().equals("inactive");
-        if (swarmMember || running.containers() > 0) {
-            String removal = swarmMember ? "Remove the host from the swarm first" : "Remove its containers first";
-            throw new UserError(host.name() + ": the engine stores "
-                    + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
-                    + running.storageDriver()
-                    + "). Changing data_root, storage_driver or userns-remap would lose that data. "
-                    + (changesDataRoot() && !changesRemapping()
-                            ? howToMove(
-                                    withoutRemapping(running.dataRoot()),
-                                    after.path(DATA_ROOT).asString("/var/lib/docker"))
-                            : removal));
+        if (!swarmMember && running.containers() <= 0) {
+            return;
         }
+        String advice = swarmMember ? "Remove the host from the swarm first" : "Remove its containers first";
+        if (changesDataRoot() && !changesRemapping()) {
+            advice = howToMove(
+                    withoutRemapping(running.dataRoot()), after.path(DATA_ROOT).asString("/var/lib/docker"));
+        }
+        String contents = swarmMember ? "its swarm membership" : "containers";
+        throw new UserError(host.name() + ": the engine stores " + contents + " in " + running.dataRoot() + " ("
+                + running.storageDriver()
+                + "). Changing data_root, storage_driver or userns-remap would lose that data. " + advice);
     }
 
     /** Returns how to move all of an engine's data, which a swarm's only manager survives too. */
@@ -92,34 +98,43 @@ public final class StorageChange {
         return REMAPPED_ROOT.matcher(dataRoot).replaceFirst("$1");
     }
 
-    /** Volumes do not depend on the storage driver or the image store. */
+    /** Fails if the engine has volumes that the next data root lacks. */
     private void checkNoVolumes() throws RemoteException, InterruptedException {
-        String root = after.path(DATA_ROOT).asString("/var/lib/docker");
-        Optional<String> nextRoot = !changesRemapping()
-                ? Optional.of(root
-                        + REMAPPED_ROOT
-                                .matcher(running.dataRoot())
-                                .results()
-                                .map(match -> match.group(2))
-                                .findFirst()
-                                .filter(_ -> isRemapped(after))
-                                .orElse(""))
-                : Optional.of(root).filter(_ -> !isRemapped(after));
+        Optional<String> nextRoot = nextDataRoot();
         List<String> volumes = EngineContents.read(host.connection(), nextRoot).volumes();
         if (!volumes.isEmpty()) {
+            String advice = nextRoot.map(this::howToCopyVolumes).orElse("Save their data and remove them first");
             throw new UserError(host.name() + ": the engine stores volumes in " + running.dataRoot() + ": "
-                    + abbreviate(volumes)
-                    + ". Changing data_root or userns-remap would hide them. "
-                    + nextRoot.map(next -> "Copy them first, with `" + Command.quoteAll(List.of("mkdir", "-p", next))
-                                    + " && "
-                                    + Command.quoteAll(List.of("cp", "-a", running.dataRoot() + "/volumes", next + "/"))
-                                    + "` on the host, or remove them")
-                            .orElse("Save their data and remove them first")
+                    + abbreviate(volumes) + ". Changing data_root or userns-remap would hide them. " + advice
                     + " with `docker volume rm`");
         }
     }
 
-    /** The membership does not depend on the image store, and the swarm replaces its tasks. */
+    /**
+     * Returns where the engine will keep its data, or empty if a new remapping puts it in a subdirectory that is not
+     * known yet.
+     */
+    private Optional<String> nextDataRoot() {
+        String root = after.path(DATA_ROOT).asString("/var/lib/docker");
+        if (!isRemapped(after)) {
+            return Optional.of(root);
+        } else if (changesRemapping()) {
+            return Optional.empty();
+        }
+        Matcher current = REMAPPED_ROOT.matcher(running.dataRoot());
+        return Optional.of(current.find() ? root + current.group(2) : root);
+    }
+
+    private String howToCopyVolumes(String nextRoot) {
+        String create = Command.quoteAll(List.of("mkdir", "-p", nextRoot));
+        String copy = Command.quoteAll(List.of("cp", "-a", running.dataRoot() + "/volumes", nextRoot + "/"));
+        return "Copy them first, with `" + create + " && " + copy + "` on the host, or remove them";
+    }
+
+    /**
+     * Fails if the engine has standalone containers. A new image store does no other harm: the swarm membership stays,
+     * and tasks are replaced.
+     */
     private void checkOnlyTasks() throws RemoteException, InterruptedException {
         List<String> containers = running.containers() == 0
                 ? List.of()
@@ -154,7 +169,10 @@ public final class StorageChange {
         return !file.path(REMAP).asString("").isEmpty();
     }
 
-    /** Engines before 23.0 ignore the feature. Without it, those from 29 keep the store that they have. */
+    /**
+     * Returns whether the containerd image store is turned on or off. Engines before 23.0 ignore the setting. If it is
+     * removed, engines from 29 on keep the store that they have.
+     */
     private boolean switchesImageStore(boolean upgrades) {
         JsonNode next = after.path("features").path(IMAGE_STORE_FEATURE);
         boolean ignored = !upgrades && running.version().matches("(1\\d|20)\\..*");

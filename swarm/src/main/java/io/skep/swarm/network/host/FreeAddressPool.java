@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the address pool of a new swarm. Has no side effects. */
+/**
+ * Chooses an address pool for a new swarm that overlaps nothing the hosts use. For example, if they use 10.0.0.0/16,
+ * the pool is the largest free block of 10.0.0.0/8, which is 10.128.0.0/9.
+ */
 public final class FreeAddressPool {
 
     public static final Cidr DOCKER_DEFAULT = Cidr.parse("10.0.0.0/8").orElseThrow();
@@ -27,13 +30,18 @@ public final class FreeAddressPool {
     /** Returns the largest free block of the first range that has one. That is Docker's default if nothing is used in it. */
     public static Optional<Cidr> avoiding(Collection<Cidr> used, int subnetSize) {
         int longestPrefix = Math.min(LONGEST_PREFIX, subnetSize - SUBNET_BITS);
-        return RANGES.stream()
-                .flatMap(range -> freeBlocks(range, used, longestPrefix)
-                        .min(Comparator.comparingInt(Cidr::prefixLength).thenComparing(Cidr::network))
-                        .stream())
-                .findFirst();
+        Comparator<Cidr> largestFirst =
+                Comparator.comparingInt(Cidr::prefixLength).thenComparing(Cidr::network);
+        for (Cidr range : RANGES) {
+            Optional<Cidr> largest = freeBlocks(range, used, longestPrefix).min(largestFirst);
+            if (largest.isPresent()) {
+                return largest;
+            }
+        }
+        return Optional.empty();
     }
 
+    /** Halves a block until each part is free or too small, and returns the free parts. */
     private static Stream<Cidr> freeBlocks(Cidr block, Collection<Cidr> used, int longestPrefix) {
         List<Cidr> overlapping = used.stream().filter(block::overlaps).toList();
         if (overlapping.isEmpty()) {

@@ -12,7 +12,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A host's interfaces, routes and name servers. What the host cannot list is missing, and an unknown MTU is the usual one. */
+/**
+ * A host's network interfaces, addresses, routes and name servers, parsed from {@code ip} and {@code resolv.conf}. They
+ * tell which MTU and which subnets an overlay network can have on that host.
+ *
+ * <p>A list is empty if the host cannot print it. An unknown MTU counts as {@link #USUAL_MTU}.
+ */
 public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers) {
 
     /** The MTU that Docker assumes for every network. */
@@ -114,28 +119,38 @@ public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Rout
      */
     public int mtuAt(String address) {
         return addresses.stream()
-                .filter(candidate -> !candidate.device().equals("lo"))
-                .filter(candidate -> candidate.device().equals(address)
-                        || Cidr.parseBlockOrAddress(address)
-                                .filter(block -> block.contains(candidate.address()))
-                                .isPresent())
-                .map(candidate -> routes.stream()
-                        .filter(route -> route.device().equals(candidate.device()))
-                        .mapToInt(this::mtuOf)
-                        .reduce(mtuOf(candidate.device()), Math::min))
+                .filter(candidate -> !candidate.device().equals("lo") && isMeantBy(candidate, address))
                 .findFirst()
+                .map(found -> smallestMtuOn(found.device()))
                 .orElseGet(this::outboundMtu);
+    }
+
+    private static boolean isMeantBy(LinkAddress candidate, String address) {
+        Optional<Cidr> block = Cidr.parseBlockOrAddress(address);
+        return candidate.device().equals(address)
+                || (block.isPresent() && block.get().contains(candidate.address()));
+    }
+
+    /** A route may have a smaller MTU than its device. */
+    private int smallestMtuOn(String device) {
+        return routes.stream()
+                .filter(route -> route.device().equals(device))
+                .mapToInt(this::mtuOf)
+                .reduce(mtuOf(device), Math::min);
     }
 
     /** Returns the MTU of the route to another host. */
     public int mtuTowards(String address) {
         return Cidr.parseIpv4(address)
-                .flatMap(peer -> routes.stream()
-                        .filter(route -> route.destination().contains(peer))
-                        .max(Comparator.comparingInt(
-                                route -> route.destination().prefixLength())))
+                .flatMap(this::mostSpecificRouteTo)
                 .map(this::mtuOf)
                 .orElse(USUAL_MTU);
+    }
+
+    private Optional<Route> mostSpecificRouteTo(Cidr peer) {
+        return routes.stream()
+                .filter(route -> route.destination().contains(peer))
+                .max(Comparator.comparingInt(route -> route.destination().prefixLength()));
     }
 
     /** Returns the MTU of the default route, or the smallest if there are several. */

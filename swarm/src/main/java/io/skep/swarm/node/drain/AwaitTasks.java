@@ -36,14 +36,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Waits until a node that has joined runs its tasks, so that a rolling replacement drains the next node only then.
+ * Waits until a node that has joined runs its tasks, so that a rolling replacement drains the next node only then. If a
+ * new machine image breaks a service, the replacement therefore stops after the first node.
  *
- * @param services the services that worked when the plan was made, by name. Each is {@link #STAYS} or {@link #CHANGES}.
+ * @param services the services to wait for, by name: those that worked when the plan was made. The value is
+ *     {@link #STAYS} or {@link #CHANGES}.
  */
 public record AwaitTasks(Address address, Entries services) implements ClusterStep {
 
+    /** The plan leaves the service as it is, so its tasks must run on the new node. */
     private static final Value STAYS = Values.text("stays");
-    /** The plan changes the service later. If its present version fails on the new node, the next one may not. */
+    /**
+     * The plan updates the service later. A task that fails on the new node is tolerated, because the update may fix
+     * it.
+     */
     private static final Value CHANGES = Values.text("changes");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -52,7 +58,7 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
 
     /** Returns the step for a node that joins, if the plan replaces any node and there are services to wait for. */
     public static Optional<Step> planFor(Address node, PlanContext context) {
-        // Trouble on a node that an earlier apply has joined is the very thing that stopped that apply.
+        // If an earlier apply has joined this node and then failed here, the node's own broken tasks are still awaited.
         Set<String> ownId = context.change(node) instanceof Change.Create
                         && context.observed(node) instanceof Observed.Present present
                 ? NodeOutputs.of(present.outputs()).nodeId().stream().collect(Collectors.toSet())
@@ -89,7 +95,7 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(context, address);
+        String nodeId = NodeDocument.requiredId(context, address);
         Instant scheduledBy = context.now().plus(SCHEDULING_TIME);
         try {
             context.poll(
@@ -97,7 +103,8 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
                     address.label() + " has joined, but did not run its tasks",
                     () -> Managers.executeOnce(
                             context,
-                            manager -> findProblem(manager, id, context.now().isBefore(scheduledBy))),
+                            manager ->
+                                    findProblem(manager, nodeId, context.now().isBefore(scheduledBy))),
                     Optional::isEmpty,
                     Optional::orElseThrow);
         } catch (RemoteException e) {
@@ -110,40 +117,50 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
         return Entries.NONE;
     }
 
-    private Optional<String> findProblem(EngineReader manager, String id, boolean mayGetMore)
+    private Optional<String> findProblem(EngineReader manager, String nodeId, boolean mayGetMore)
             throws RemoteException, InterruptedException {
-        NodeView node = manager.node(id);
+        NodeView node = manager.node(nodeId);
         Map<String, List<SwarmTask>> tasks =
                 SwarmTask.list(manager).stream().collect(Collectors.groupingBy(SwarmTask::serviceId));
         return SwarmService.list(manager).stream()
                 .filter(service -> services.entries().containsKey(service.name())
                         && Placement.of(service).isEligible(node))
                 .flatMap(service ->
-                        problemOf(service, tasks.getOrDefault(service.id(), List.of()), id, mayGetMore).stream())
+                        problemOf(service, tasks.getOrDefault(service.id(), List.of()), nodeId, mayGetMore).stream())
                 .findFirst();
     }
 
-    private Optional<String> problemOf(SwarmService service, List<SwarmTask> tasks, String id, boolean mayGetMore) {
+    /**
+     * Says what the step still waits for in one service, or returns empty if the service is fine on the node.
+     *
+     * @param mayGetMore whether the scheduler still has time to give the node a task
+     */
+    private Optional<String> problemOf(SwarmService service, List<SwarmTask> tasks, String nodeId, boolean mayGetMore) {
         List<SwarmTask> own =
-                tasks.stream().filter(task -> task.nodeId().equals(id)).toList();
+                tasks.stream().filter(task -> task.nodeId().equals(nodeId)).toList();
         Optional<SwarmTask> failed =
                 own.stream().filter(task -> !task.error().isEmpty()).findFirst();
         if (failed.isPresent() && services.get(service.name()).equals(CHANGES)) {
             return Optional.empty();
         }
-        Optional<SwarmTask> due = own.stream().filter(AwaitTasks::isDue).findFirst();
-        if (due.isPresent()) {
+        Optional<SwarmTask> stalled =
+                own.stream().filter(AwaitTasks::shouldRunButDoesNot).findFirst();
+        if (stalled.isPresent()) {
             return Optional.of("a task of service " + service.name() + " is "
-                    + ReplicaStatus.describeTask(failed.orElse(due.get())));
+                    + ReplicaStatus.describeTask(failed.orElse(stalled.get())));
         }
         boolean expectsTask = service.mode().isGlobal()
-                || tasks.stream().anyMatch(task -> isDue(task) && task.nodeId().isEmpty());
-        return Optional.of("service " + service.name() + " has no task there yet")
-                .filter(_ -> own.isEmpty() && expectsTask && mayGetMore);
+                || tasks.stream()
+                        .anyMatch(task ->
+                                shouldRunButDoesNot(task) && task.nodeId().isEmpty());
+        if (own.isEmpty() && expectsTask && mayGetMore) {
+            return Optional.of("service " + service.name() + " has no task there yet");
+        }
+        return Optional.empty();
     }
 
     /** Returns whether the swarm wants a task to run, now or after its restart delay, and it does not. */
-    static boolean isDue(SwarmTask task) {
+    static boolean shouldRunButDoesNot(SwarmTask task) {
         return (task.shouldRun() || task.desiredState().equals("ready")) && !task.isRunning();
     }
 }

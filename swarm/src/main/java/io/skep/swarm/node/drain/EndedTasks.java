@@ -33,7 +33,7 @@ final class EndedTasks {
     }
 
     /** A service that lacks tasks which it had before the restart. */
-    private record Lacking(String id, String name, boolean managed, long wantedTasks) {}
+    private record ShortService(String id, String name, boolean managed, long wantedTasks) {}
 
     /**
      * Restarts services that had all their tasks before the restart and that Swarm has given up on, each at most once.
@@ -44,20 +44,20 @@ final class EndedTasks {
      */
     List<String> restart(List<ReplicaStatus> degraded, PreDrainSnapshot before, List<SwarmTask> nodeTasks)
             throws RemoteException, InterruptedException {
-        List<Lacking> ended = new ArrayList<>();
-        for (Lacking service : lacking(degraded, before, nodeTasks)) {
+        List<ShortService> ended = new ArrayList<>();
+        for (ShortService service : servicesShortOfTasks(degraded, before, nodeTasks)) {
             if (hasEnded(service)) {
                 ended.add(service);
             }
         }
-        for (Lacking service : ended) {
+        for (ShortService service : ended) {
             if (service.managed() && !restarted.contains(service.id())) {
                 context.progress("restarting service " + service.name() + ", whose tasks ended with the engine");
                 forceUpdate(service);
                 restarted.add(service.id());
             }
         }
-        for (Lacking service : ended) {
+        for (ShortService service : ended) {
             if (!service.managed()) {
                 throw new UserError(
                         "The tasks of service " + service.name()
@@ -67,15 +67,16 @@ final class EndedTasks {
                                 "Run `docker service update --force " + service.name() + "`, then apply again."));
             }
         }
-        return ended.stream().map(Lacking::name).toList();
+        return ended.stream().map(ShortService::name).toList();
     }
 
-    /** A global service has no replica count, so only its tasks on the node tell that it lacks one. */
-    private List<Lacking> lacking(List<ReplicaStatus> degraded, PreDrainSnapshot before, List<SwarmTask> nodeTasks)
+    /** Returns the degraded replicated services, and the global services whose task on this node has completed. */
+    private List<ShortService> servicesShortOfTasks(
+            List<ReplicaStatus> degraded, PreDrainSnapshot before, List<SwarmTask> nodeTasks)
             throws RemoteException, InterruptedException {
-        List<Lacking> services = new ArrayList<>();
+        List<ShortService> services = new ArrayList<>();
         degraded.forEach(service ->
-                services.add(new Lacking(service.id(), service.name(), service.managed(), service.replicas())));
+                services.add(new ShortService(service.id(), service.name(), service.managed(), service.replicas())));
         List<String> globalIds = nodeTasks.stream()
                 .filter(task ->
                         task.isGlobal() && task.isComplete() && before.running().containsKey(task.serviceId()))
@@ -83,17 +84,18 @@ final class EndedTasks {
                 .distinct()
                 .toList();
         for (String id : globalIds) {
-            // The plan may have changed the node, so that the service has no task by right.
+            // The plan may have changed the node, so that it no longer meets the service's constraints.
             List<NodeView> nodes = Managers.executeOnce(context, manager -> manager.nodes());
             Managers.executeOnce(context, manager -> SwarmService.find(manager, id))
                     .filter(service -> nodes.stream().anyMatch(Placement.of(service)::isEligible))
-                    .ifPresent(service ->
-                            services.add(new Lacking(id, service.name(), ServiceType.isManaged(context, service), 1)));
+                    .ifPresent(service -> services.add(
+                            new ShortService(id, service.name(), ServiceType.isManaged(context, service), 1)));
         }
         return services;
     }
 
-    private boolean hasEnded(Lacking service) throws RemoteException, InterruptedException {
+    /** Returns whether Swarm has left a service short of tasks because they exited cleanly, in a swarm of one node. */
+    private boolean hasEnded(ShortService service) throws RemoteException, InterruptedException {
         List<SwarmTask> tasks = Managers.executeOnce(context, manager -> SwarmTask.ofService(manager, service.id()));
         boolean lacksReplacements =
                 tasks.stream().filter(task -> !task.isUnwanted()).count() < service.wantedTasks();
@@ -105,7 +107,7 @@ final class EndedTasks {
     }
 
     @WithoutEffect("The engine's restart, which the plan names, has just stopped every task of the service.")
-    private void forceUpdate(Lacking service) throws RemoteException, InterruptedException {
+    private void forceUpdate(ShortService service) throws RemoteException, InterruptedException {
         Managers.execute(context, manager -> manager.updateService(service.id(), ForcedUpdates::force));
     }
 }

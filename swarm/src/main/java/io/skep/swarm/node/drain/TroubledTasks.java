@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Where each service had a task that should run but did not, when the plan was made. A replacement does not wait for such a service.
+ * The tasks that should have been running but were not, when the plan was made. {@link AwaitTasks} does not wait for
+ * their services, because a service that was already broken must not stop the replacement of a node.
  *
- * @param nodesByService the IDs of those tasks' nodes, for every service that is no job; an empty string for a task without a node
+ * @param nodesByService for each service that is no job, the IDs of the nodes with such tasks. An empty string stands
+ *     for a task without a node.
  */
 public record TroubledTasks(SortedMap<String, Set<String>> nodesByService) {
 
@@ -33,10 +35,10 @@ public record TroubledTasks(SortedMap<String, Set<String>> nodesByService) {
     /** Reads the tasks if the plan replaces a node. If no manager answers, there is nothing that the plan could wait for. */
     public static Optional<Record> readIfNodeIsReplaced(ReadContext context, List<Change> changes)
             throws InterruptedException {
-        if (changes.stream()
-                        .noneMatch(change -> change instanceof Change.Replace
-                                && change.address().is(Kinds.NODE))
-                || !(Managers.find(context) instanceof Managers.SearchResult.Reached manager)) {
+        boolean replacesNode = changes.stream()
+                .anyMatch(change ->
+                        change instanceof Change.Replace && change.address().is(Kinds.NODE));
+        if (!replacesNode || !(Managers.find(context) instanceof Managers.SearchResult.Reached manager)) {
             return Optional.empty();
         }
         try {
@@ -57,7 +59,7 @@ public record TroubledTasks(SortedMap<String, Set<String>> nodesByService) {
 
     private static TroubledTasks read(EngineReader manager) throws RemoteException, InterruptedException {
         Map<String, Set<String>> byServiceId = SwarmTask.list(manager).stream()
-                .filter(AwaitTasks::isDue)
+                .filter(AwaitTasks::shouldRunButDoesNot)
                 .collect(Collectors.groupingBy(
                         SwarmTask::serviceId, Collectors.mapping(SwarmTask::nodeId, Collectors.toSet())));
         SortedMap<String, Set<String>> byName = new TreeMap<>();

@@ -15,13 +15,17 @@ import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Keeps a service on the host that its block names. Like a declared volume, it does so with a node label and a constraint,
- * because a server may call itself anything, and a node's ID changes when its host is replaced.
+ * Implements the {@code host} attribute of a service. It gives the host's node a label with the host's name, and the
+ * service a constraint on that label.
+ *
+ * <p>A constraint on {@code node.hostname} would not do, because an existing server keeps its own hostname. Nor would
+ * one on {@code node.id}, which changes when the host is replaced.
  */
 record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
 
@@ -81,18 +85,23 @@ record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnos
                         "Give one of them another name, or use constraints."));
     }
 
+    /** A service cannot run on one host if it mounts a declared volume of another. */
     private void checkVolumes(Resource service, Address host) {
         List<String> mounted = LocalVolumeSpec.mountedBy(ServiceSpec.of(service.spec()));
-        resources
+        for (Resource volume : resources
                 .subMap(Address.lowerBound(Kinds.VOLUME), Address.upperBound(Kinds.VOLUME))
-                .forEach((address, volume) -> LocalVolumeSpec.ifLocal(volume.spec())
-                        .filter(spec -> mounted.contains(spec.name())
-                                && !spec.hostAddress().equals(host))
-                        .ifPresent(spec -> error(
-                                service,
-                                "is on " + host + ", but mounts " + address + ", which is on " + spec.hostAddress()
-                                        + ".",
-                                "Remove the service's host. It then runs where its volume is.")));
+                .values()) {
+            Optional<Address> volumeHost = LocalVolumeSpec.ifLocal(volume.spec())
+                    .filter(spec -> mounted.contains(spec.name()))
+                    .map(LocalVolumeSpec::hostAddress);
+            if (volumeHost.isPresent() && !volumeHost.get().equals(host)) {
+                error(
+                        service,
+                        "is on " + host + ", but mounts " + volume.address() + ", which is on " + volumeHost.get()
+                                + ".",
+                        "Remove the service's host. It then runs where its volume is.");
+            }
+        }
     }
 
     private void error(Resource service, String predicate, String hint) {

@@ -12,52 +12,67 @@ import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.service.placement.DeclaredPlacement;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Warns of a port that clients must reach and cannot. Opening it on only some of a service's hosts is taken to be deliberate. */
+/**
+ * Implements the {@code public_ports} attribute of a service: it warns of a port that a firewall closes on every host
+ * that publishes it. A port that is open on some of those hosts gets no warning, because that is usually intended.
+ */
 record PublicPorts(SortedMap<Address, Resource> resources, List<PortFilter> filters, Diagnostics diagnostics) {
 
     void check(Address address, Value given) {
         Entries service = Objects.requireNonNull(resources.get(address)).spec();
-        List<Integer> ports = OpaqueValues.leaves(given)
+        warnIfOnlyInternal(address, service);
+        List<Address> hosts = hostsOf(service);
+        List<Integer> unreachable = portNumbers(given).stream()
+                .filter(port -> hosts.stream().allMatch(host -> isClosed(host, port)))
+                .toList();
+        filters.forEach(filter -> warnIfClosedBy(filter, address, hosts, unreachable));
+    }
+
+    private static List<Integer> portNumbers(Value given) {
+        return OpaqueValues.leaves(given)
                 .flatMap(port -> port instanceof Value.Numeric number
                         ? Stream.of(number.number().intValue())
                         : Stream.empty())
                 .sorted()
                 .toList();
-        warnIfOnlyInternal(address, service);
-        List<Address> hosts = hostsOf(service);
-        List<Integer> closed = ports.stream()
-                .filter(port -> hosts.stream()
-                        .allMatch(host -> filters.stream()
-                                .anyMatch(filter -> filter.closes().test(host, port))))
-                .toList();
-        for (PortFilter filter : filters) {
+    }
+
+    private boolean isClosed(Address host, int port) {
+        return filters.stream().anyMatch(filter -> filter.closes().test(host, port));
+    }
+
+    /** Names the hosts on which one firewall closes any of the unreachable ports, and those ports. */
+    private void warnIfClosedBy(PortFilter filter, Address service, List<Address> hosts, List<Integer> unreachable) {
+        SortedSet<Address> closingHosts = new TreeSet<>();
+        List<String> ports = new ArrayList<>();
+        for (int port : unreachable) {
             List<Address> closing = hosts.stream()
-                    .filter(host ->
-                            closed.stream().anyMatch(port -> filter.closes().test(host, port)))
-                    .toList();
-            List<String> inFilter = closed.stream()
-                    .filter(port ->
-                            closing.stream().anyMatch(host -> filter.closes().test(host, port)))
-                    .map(String::valueOf)
+                    .filter(host -> filter.closes().test(host, port))
                     .toList();
             if (!closing.isEmpty()) {
-                String list = inFilter.stream().map(ValuePrinter::quote).collect(Collectors.joining(", ", "[", "]"));
-                diagnostics.add(ServiceWarnings.PUBLIC_PORT_CLOSED
-                        .about(
-                                address,
-                                "Clients must reach " + address + ", but " + filter.name() + " of "
-                                        + Wording.list(closing, 5) + " closes "
-                                        + (inFilter.size() == 1 ? "port " : "ports ") + Wording.list(inFilter, 10)
-                                        + ".")
-                        .withHint(filter.remedy().replace("PORTS", list)));
+                closingHosts.addAll(closing);
+                ports.add(String.valueOf(port));
             }
         }
+        if (ports.isEmpty()) {
+            return;
+        }
+        String detail =
+                "Clients must reach " + service + ", but " + filter.name() + " of " + Wording.list(closingHosts, 5)
+                        + " closes " + (ports.size() == 1 ? "port " : "ports ") + Wording.list(ports, 10) + ".";
+        String list = ports.stream().map(ValuePrinter::quote).collect(Collectors.joining(", ", "[", "]"));
+        diagnostics.add(ServiceWarnings.PUBLIC_PORT_CLOSED
+                .about(service, detail)
+                .withHint(filter.remedy().replace("PORTS", list)));
     }
 
     /** Docker publishes a host-mode port through the gateway network, which a task on only internal networks does not get. */
@@ -72,7 +87,10 @@ record PublicPorts(SortedMap<Address, Resource> resources, List<PortFilter> filt
         }
     }
 
-    /** The routing mesh publishes a port on every node. */
+    /**
+     * Returns the hosts that publish a service's ports: all nodes for the routing mesh, and otherwise those that may
+     * run its tasks.
+     */
     private List<Address> hostsOf(Entries service) {
         DeclaredPlacement placement = new DeclaredPlacement(resources);
         boolean usesMesh = !ServiceSpec.of(service).ingressPorts().isEmpty();

@@ -24,8 +24,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@code service} block. Three of its attributes are about other blocks, and are no part of the service in the swarm.
- * {@link #complete} acts on them and removes them, so no plan or state has them.
+ * The {@code service} block. It has three attributes that Swarm does not know: {@code host}, {@code upstreams} and
+ * {@code public_ports}. They refer to other blocks, so {@link #complete} handles them once the whole topology is
+ * loaded. It turns them into constraints, networks and warnings, and removes them, so no plan or state has them.
  */
 public final class ServiceBlock implements BlockType {
     static final String UPSTREAMS = "upstreams";

@@ -27,7 +27,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Attaches a service to the networks of the services that it connects to, and warns of a name that it cannot reach. */
+/**
+ * Implements the {@code upstreams} attribute of a service, which lists the services that it connects to. A reverse
+ * proxy is the usual case.
+ *
+ * <p>For a reference, such as {@code service.app}, the proxy is attached to one of that service's networks. A plain
+ * name, such as {@code "app"}, is only checked: it must resolve to exactly one service on the proxy's networks.
+ */
 record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
 
     /** Attaches a service to one network of each upstream that it refers to, unless it is on one already. */
@@ -56,7 +62,10 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
         resources.put(address, new Resource(address, spec, dependencies, service.location()));
     }
 
-    /** Prefers a network with a way out, without which a proxy could neither publish a port nor order a certificate. */
+    /**
+     * Prefers a network that is not internal. With only internal networks, a proxy can neither publish a port nor order
+     * a certificate.
+     */
     private Optional<Address> networkToJoin(Resource upstream) {
         return networksOf(upstream).stream()
                 .filter(network -> !NetworkType.isPredefined(network))
@@ -78,11 +87,15 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                     "Each of the upstreams of " + address + " (" + service.location()
                             + ") must be a reference to a service, or a service's name."));
         } else if (upstreams instanceof Entries(var byPurpose) && hasKnownNetworks(service)) {
-            byPurpose.forEach((purpose, upstream) -> referredTo(upstream)
-                    .map(Upstreams::nameOf)
-                    .or(() -> upstream instanceof Value.Text(String name) ? Optional.of(name) : Optional.empty())
-                    .ifPresent(name -> checkName(service, purpose, name)));
+            byPurpose.forEach(
+                    (purpose, upstream) -> hostNameOf(upstream).ifPresent(name -> checkName(service, purpose, name)));
         }
+    }
+
+    private Optional<String> hostNameOf(Value upstream) {
+        return upstream instanceof Value.Text(String name)
+                ? Optional.of(name)
+                : referredTo(upstream).map(Upstreams::nameOf);
     }
 
     private static boolean mayNameService(Value upstream) {
@@ -97,43 +110,45 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
 
     private void checkName(Resource client, String purpose, String name) {
         Collection<Resource> all = ServiceBlock.services(resources).values();
-        List<Resource> reached = all.stream()
+        List<Resource> reachable = all.stream()
                 .filter(other -> answersTo(other, name, sharedNetworks(client, other)))
                 .toList();
-        List<Resource> named = all.stream()
+        List<Resource> withThatName = all.stream()
                 .filter(other -> nameOf(other).equalsIgnoreCase(name) || answersTo(other, name, networksOf(other)))
                 .toList();
-        if (reached.size() == 1 || !named.stream().allMatch(Upstreams::hasKnownNetworks)) {
+        if (reachable.size() == 1 || !withThatName.stream().allMatch(Upstreams::hasKnownNetworks)) {
             return;
         }
         String subject = purpose + " needs " + ValuePrinter.quote(name);
-        if (reached.size() > 1) {
+        if (reachable.size() > 1) {
             diagnostics.add(ServiceWarnings.UPSTREAM_AMBIGUOUS
                     .about(
                             client.address(),
                             subject + ", but on the networks of " + client.address() + " that name stands for "
-                                    + addresses(reached) + ". Requests would go to any of them.")
+                                    + addresses(reachable) + ". Requests would go to any of them.")
                     .withHint("Refer to one of them, or write its full name, such as "
-                            + ValuePrinter.quote(nameOf(reached.getFirst())) + "."));
-        } else if (!named.isEmpty()) {
+                            + ValuePrinter.quote(nameOf(reachable.getFirst())) + "."));
+        } else if (!withThatName.isEmpty()) {
             diagnostics.add(ServiceWarnings.UPSTREAM_UNREACHABLE
                     .about(
                             client.address(),
-                            subject + ", but " + client.address() + " shares no network with " + addresses(named) + ".")
-                    .withHint(
-                            named.stream()
-                                            .anyMatch(other ->
-                                                    networkToJoin(other).isPresent())
-                                    ? "Write a reference in place of the name, as in service.NAME or"
-                                            + " stack.NAME.services.KEY. skep then attaches the network."
-                                    : "Give that service a network, as in networks = [network.web], and refer to it"
-                                            + " as service.NAME."));
+                            subject + ", but " + client.address() + " shares no network with " + addresses(withThatName)
+                                    + ".")
+                    .withHint(howToShareNetwork(withThatName)));
         } else {
             diagnostics.add(ServiceWarnings.UPSTREAM_UNREACHABLE
                     .about(client.address(), subject + ", but no service of this topology has that name.")
                     .withHint("Write a reference, as in service.NAME or stack.NAME.services.KEY.")
                     .suggesting(name, all.stream().map(Upstreams::nameOf).toList()));
         }
+    }
+
+    private String howToShareNetwork(List<Resource> upstreams) {
+        if (upstreams.stream().anyMatch(upstream -> networkToJoin(upstream).isPresent())) {
+            return "Write a reference in place of the name, as in service.NAME or"
+                    + " stack.NAME.services.KEY. skep then attaches the network.";
+        }
+        return "Give that service a network, as in networks = [network.web], and refer to it as service.NAME.";
     }
 
     /** Returns whether Docker's DNS gives a service for a name on any of these networks. */
@@ -155,14 +170,16 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                 .toList();
     }
 
+    /** Returns the service that an upstream refers to, or empty if the upstream is no reference. */
     private Optional<Resource> referredTo(Value upstream) {
-        return Values.revealed(upstream) instanceof Entries reference
-                        && Values.revealed(reference.get(AttributeConversion.RESOURCE_KEY))
-                                instanceof Value.Text(String text)
-                ? ServiceBlock.services(resources).values().stream()
-                        .filter(service -> service.address().toString().equals(text))
-                        .findFirst()
-                : Optional.empty();
+        if (Values.revealed(upstream) instanceof Entries reference
+                && Values.revealed(reference.get(AttributeConversion.RESOURCE_KEY))
+                        instanceof Value.Text(String address)) {
+            return ServiceBlock.services(resources).values().stream()
+                    .filter(service -> service.address().toString().equals(address))
+                    .findFirst();
+        }
+        return Optional.empty();
     }
 
     private static boolean hasKnownNetworks(Resource service) {

@@ -14,9 +14,12 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** An image that its registry does not have, so that a service can run it only on a node that has it already. */
+/** An image that its registry does not have. A service can run it only on a node that already has the image. */
 public record MissingImage(ImageName image, ServiceSpec spec) {
-    /** Returns whether tasks would start now, and none of them could. A node that cannot be asked may have the image. */
+    /**
+     * Returns whether it is certain that the rollout would fail: the service starts tasks now, and no node that may run
+     * them has the image. A node that cannot be asked may have the image.
+     */
     public boolean failsEveryTask(EngineReader manager, ReadContext context) throws InterruptedException {
         if (spec.schedule().isPresent()
                 || spec.replicas().is(0L)

@@ -9,27 +9,34 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Knows the image of the last release that worked. The swarm keeps only the previous spec, and crashes soon push older tasks out
- * of its history. So an update that follows a failed one carries that image in a label.
+ * Remembers the image of a service's last release that worked, for the advice after a failed rollout.
+ *
+ * <p>For example, v1 works, v2 fails, and the user then deploys v3, which fails too. The swarm keeps only the previous
+ * spec, which is v2's. So the update to v3 stores v1's image in a service label. The label is removed by the first
+ * update that follows a working release.
  */
 public final class LastGoodImage {
     private static final String LABEL = "io.skep.last_good_image";
 
-    /** The swarm calls an update paused for good, even if its tasks started later and have run ever since. */
+    /**
+     * How long a task must run before an unfinished update counts as working. The swarm goes on reporting an update as
+     * paused, even if its tasks started later.
+     */
     private static final Duration PROVEN_AFTER = Duration.ofMinutes(1);
 
     private LastGoodImage() {}
 
     /** Returns the image to go back to after the service's rollout has failed, or empty if no release has worked. */
     static Optional<String> of(SwarmService service) {
-        boolean isLabeled = service.labels().has(LABEL);
         String image;
-        if (service.updateState().startsWith("rollback") && !isLabeled) {
+        if (service.labels().has(LABEL)) {
+            image = service.labels().path(LABEL).asString("");
+        } else if (service.updateState().startsWith("rollback")) {
             image = service.image();
         } else {
-            image = isLabeled ? service.labels().path(LABEL).asString("") : service.previousImage();
+            image = service.previousImage();
         }
-        return Optional.of(image).filter(name -> !name.isEmpty());
+        return image.isEmpty() ? Optional.empty() : Optional.of(image);
     }
 
     /**

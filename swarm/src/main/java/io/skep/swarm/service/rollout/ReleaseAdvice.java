@@ -7,10 +7,11 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Says what a service runs after its rollout has failed, and how to get its last good release back.
@@ -25,18 +26,16 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
     }
 
     private String serving() {
+        String wanted = Wording.count(desiredCount, "task");
         if (running.isEmpty()) {
-            return "Service " + service.name() + " is down: 0 of " + Wording.count(desiredCount, "task") + " running.";
+            return "Service " + service.name() + " is down: 0 of " + wanted + " running.";
         }
-        String counts = running.stream()
-                .collect(Collectors.groupingBy(task -> task.template().image(), TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(image -> shown(image.getKey()) + " with " + image.getValue() + " of "
-                        + Wording.count(desiredCount, "task"))
-                .collect(Collectors.joining(", and "));
-        return "Service " + service.name() + (isRolledBack() ? " was rolled back, and serves " : " serves ") + counts
-                + ".";
+        SortedMap<String, Integer> tasksByImage = new TreeMap<>();
+        running.forEach(task -> tasksByImage.merge(task.template().image(), 1, Integer::sum));
+        List<String> counts = new ArrayList<>();
+        tasksByImage.forEach((image, count) -> counts.add(shown(image) + " with " + count + " of " + wanted));
+        String verb = isRolledBack() ? " was rolled back, and serves " : " serves ";
+        return "Service " + service.name() + verb + String.join(", and ", counts) + ".";
     }
 
     private boolean isRolledBack() {
@@ -51,7 +50,9 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
         return LastGoodImage.of(service).map(this::wayBackTo).orElse("It has no earlier release to go back to.");
     }
 
-    /** A rollback also restores the labels, so nothing tells whether the release that it returned to has ever worked. */
+    /**
+     * After a rollback, the previous release is not called good if none of its tasks runs: it may never have worked.
+     */
     private String wayBackTo(String image) {
         boolean failsToo =
                 service.updateState().startsWith("rollback") && running.isEmpty() && image.equals(service.image());
@@ -61,7 +62,10 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
                 : "To get the last good release back instead, " + restore(image);
     }
 
-    /** The image has its digest, so the advice also holds for a tag that has moved. */
+    /**
+     * Says which edit brings an image back. The image is named with its digest, so the advice also holds if its tag has
+     * moved.
+     */
     private String restore(String image) {
         String place = desired.isInStack() ? "the Compose file" : "the topology";
         if (isFailedImage(image)) {
@@ -78,7 +82,10 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
         return action + ", and undo any other change to the service.";
     }
 
-    /** A rollback leaves no trace of the digest that an apply resolved, so only a pinned name compares then. */
+    /**
+     * Returns whether the failed release had this image too, so that another change must be the cause. After a rollback
+     * the swarm no longer has the failed spec, so the planned image is compared, which matches only if it has a digest.
+     */
     private boolean isFailedImage(String image) {
         Optional<String> failed =
                 service.updateState().startsWith("rollback") ? desired.image().known() : Optional.of(service.image());

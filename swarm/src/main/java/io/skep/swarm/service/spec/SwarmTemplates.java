@@ -14,24 +14,39 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Swarm expands a container's environment, hostname and mounts as Go templates, and refuses a service if one is invalid. A value
- * that cannot be such a template is escaped, so that the container gets it as text. Source: SwarmKit's template package.
+ * Escapes values that Swarm would mistake for Go templates. Swarm expands a container's environment, hostname and
+ * mounts as templates, and refuses the service if one of them is invalid.
+ *
+ * <p>For example, <code>{{.Task.Slot}}</code> is a valid template, and is left for Swarm to expand. <code>Hello
+ * {{name}}</code> is not, so its braces are escaped, and the container gets that text unchanged. The fields and
+ * functions are those of SwarmKit's template package.
  */
 final class SwarmTemplates {
-    /** Prints two braces. People write that more briefly, so their own escapes are read back as they are. */
+    /**
+     * A template that prints two opening braces. It is longer than the usual form on purpose, so that {@link #unescape}
+     * leaves a user's own escapes alone.
+     */
     private static final String ESCAPE = "{{\"{{\"|print}}";
 
+    /** A string, raw string or character literal of Go. */
     private static final String QUOTED = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"|`[^`]*+`|'(?:[^'\\\\\\n]|\\\\[^'\\n]++|\\\\')'";
+
     private static final Pattern COMMENT = Pattern.compile("(?s)\\{\\{(?:-\\s)?/\\*.*?\\*/(?:\\s-)?}}");
+    /**
+     * One pair of double braces, which Go calls an action. The group is the text between them, without the trim
+     * markers.
+     */
     private static final Pattern ACTION =
             Pattern.compile("\\{\\{(?:-\\s)?((?:" + QUOTED + "|(?!\\s-}})[^\"`'{}])*+)(?:\\s-)?}}");
+
     private static final Pattern TOKEN = Pattern.compile(QUOTED + "|:=|[-+]?\\d[\\w.]*|[$.\\w]+|\\S");
     private static final Pattern LITERAL_OR_SIGN = Pattern.compile("(?s)[\"`'].+|[-+]?\\d.*|true|false|nil|:=|[=|(),]");
+    /** The fields that Swarm gives a template, such as {@code .Node.Hostname}. */
     private static final Pattern FIELD = Pattern.compile("\\$?(?:\\.|\\.Service(?:\\.(?:ID|Name|Labels(?:\\.\\w+)?))?"
             + "|\\.Node(?:\\.(?:ID|Hostname|Platform(?:\\.(?:Architecture|OS))?))?|\\.Task(?:\\.(?:ID|Name|Slot))?)?");
 
     private static final Set<String> BLOCKS = Set.of("if", "with", "range", "define", "block");
-    private static final Set<String> COMPLETE_WORDS =
+    private static final Set<String> WORDS_WITHOUT_ARGUMENTS =
             Set.of("else", "end", "break", "continue", "print", "println", "html", "js", "urlquery");
     private static final Set<String> WORDS_WITH_ARGUMENTS = Set.of(
             "template",
@@ -118,26 +133,26 @@ final class SwarmTemplates {
             if (tokens.isEmpty()) {
                 return false;
             }
-            tokens.subList(0, tokens.indexOf(":=") + 1).stream()
-                    .filter(token -> token.startsWith("$"))
-                    .forEach(variables::add);
-            return tokens.stream().allMatch(token -> isKnown(token, tokens)) && nests(tokens.getFirst());
+            List<String> declaration = tokens.subList(0, tokens.indexOf(":=") + 1);
+            declaration.stream().filter(token -> token.startsWith("$")).forEach(variables::add);
+            return tokens.stream().allMatch(token -> isKnown(token, tokens)) && trackNesting(tokens.getFirst());
         }
 
         private boolean isKnown(String token, List<String> action) {
             if (token.startsWith(".")) {
-                // These make the dot stand for something else than the task's context.
+                // After parentheses, and in any block but "if", the dot may stand for something with other fields.
                 boolean isRelative = action.contains(")") || blocks.stream().anyMatch(block -> !block.equals("if"));
                 return isRelative || FIELD.matcher(token).matches();
             } else if (token.startsWith("$")) {
                 return FIELD.matcher(token).matches() || variables.contains(token.split("\\.", 2)[0]);
             }
             return LITERAL_OR_SIGN.matcher(token).matches()
-                    || COMPLETE_WORDS.contains(token)
+                    || WORDS_WITHOUT_ARGUMENTS.contains(token)
                     || (action.size() > 1 && (BLOCKS.contains(token) || WORDS_WITH_ARGUMENTS.contains(token)));
         }
 
-        private boolean nests(String keyword) {
+        /** Opens or closes a block, and returns false if the keyword needs an open block and there is none. */
+        private boolean trackNesting(String keyword) {
             if (BLOCKS.contains(keyword)) {
                 blocks.push(keyword);
             }

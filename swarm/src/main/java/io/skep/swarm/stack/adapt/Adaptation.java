@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@code adapt} block of a stack: the decisions that do not follow from its Compose files.
+ * The {@code adapt} block of a stack, which lets a file written for {@code docker compose} run in a swarm unchanged.
+ * The block holds the two decisions that skep cannot derive from the files.
  *
- * @param proxied ports as {@code SERVICE:PORT}
- * @param directories a volume's key or a path on a host, by the local path that it stands for
+ * @param proxied the ports that a reverse proxy serves, and that are therefore not published, such as {@code web:3000}
+ * @param directories what replaces each relative bind mount: {@code ./pgdata} maps to a volume's key, or to an absolute
+ *     path on a host
  */
 public record Adaptation(List<String> proxied, Map<String, String> directories) {
     public static final Schema SCHEMA = Schema.of(

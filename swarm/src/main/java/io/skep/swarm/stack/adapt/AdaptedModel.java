@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A Compose model that gets its equivalents, with the reason for each. What it gains has a location in the user's files. Not thread-safe. */
+/**
+ * A Compose model that {@link Equivalents} is rewriting, with a note for the user about each change. Every added value
+ * has a location in the user's files, so that errors can point there. Not thread-safe.
+ */
 final class AdaptedModel {
     private final Set<String> notes = new LinkedHashSet<>();
     private Mapping model;

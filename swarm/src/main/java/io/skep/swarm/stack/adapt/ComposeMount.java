@@ -24,27 +24,26 @@ record ComposeMount(String service, boolean isBind, String source, String target
     }
 
     private static Optional<ComposeMount> parse(String service, YamlNode entry) {
-        if (entry instanceof Mapping mount) {
-            String type = mount.text("type").orElse("volume");
-            return mount.text("source")
-                    .filter(_ -> type.equals("bind") || type.equals("volume"))
-                    .map(source -> new ComposeMount(
-                            service,
-                            type.equals("bind"),
-                            source,
-                            mount.text("target").orElse(""),
-                            mount.text("read_only").equals(Optional.of("true")),
-                            entry));
+        return entry instanceof Mapping mount ? parseLongSyntax(service, mount) : parseShortSyntax(service, entry);
+    }
+
+    private static Optional<ComposeMount> parseLongSyntax(String service, Mapping mount) {
+        String type = mount.text("type").orElse("volume");
+        boolean isBind = type.equals("bind");
+        if (!isBind && !type.equals("volume")) {
+            return Optional.empty();
         }
+        String target = mount.text("target").orElse("");
+        boolean readOnly = mount.text("read_only").equals(Optional.of("true"));
+        return mount.text("source").map(source -> new ComposeMount(service, isBind, source, target, readOnly, mount));
+    }
+
+    private static Optional<ComposeMount> parseShortSyntax(String service, YamlNode entry) {
         ShortVolume mount = ShortVolume.parse(YamlNode.text(entry).orElse(""));
+        boolean readOnly = mount.options().contains("ro");
         return mount.source()
-                .map(source -> new ComposeMount(
-                        service,
-                        ShortVolume.isPath(source),
-                        source,
-                        mount.target(),
-                        mount.options().contains("ro"),
-                        entry));
+                .map(source ->
+                        new ComposeMount(service, ShortVolume.isPath(source), source, mount.target(), readOnly, entry));
     }
 
     SourceRange location() {
@@ -53,15 +52,8 @@ record ComposeMount(String service, boolean isBind, String source, String target
 
     /** Returns the entry for this mount's target with another source, which is a volume's key or an absolute path. */
     YamlNode from(String otherSource, boolean isReadOnly) {
-        Mapping mount = AdaptedModel.mapping(
-                Map.of(
-                        "type",
-                        ShortVolume.isAbsolute(otherSource) ? "bind" : "volume",
-                        "source",
-                        otherSource,
-                        "target",
-                        target),
-                location());
+        String type = ShortVolume.isAbsolute(otherSource) ? "bind" : "volume";
+        Mapping mount = AdaptedModel.mapping(Map.of("type", type, "source", otherSource, "target", target), location());
         return isReadOnly
                 ? mount.with("read_only", new Scalar("true", YamlNode.ScalarKind.BOOLEAN, location()))
                 : mount;

@@ -5,10 +5,13 @@ import io.skep.swarm.compose.ComposeReader;
 import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.FilePaths;
 import io.skep.swarm.compose.PortRange;
+import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Compose files as their author wrote them, merged and interpolated.
@@ -45,12 +48,15 @@ public record ComposeProject(
     /** Returns the published ports of all profiles that a proxy could serve, as {@code SERVICE:PORT}. */
     public List<String> proxiablePorts() {
         Mapping all = model.mapping("services");
-        return all.entries().keySet().stream()
-                .flatMap(key -> all.mapping(key).items("ports").stream()
-                        .flatMap(entry ->
-                                PortRange.parse(entry).flatMap(port -> PortEquivalents.proxyEntry(key, port)).stream()))
-                .distinct()
-                .toList();
+        Set<String> ports = new LinkedHashSet<>();
+        for (String service : all.entries().keySet()) {
+            for (YamlNode entry : all.mapping(service).items("ports")) {
+                PortRange.parse(entry)
+                        .flatMap(port -> PortEquivalents.proxyEntry(service, port))
+                        .ifPresent(ports::add);
+            }
+        }
+        return List.copyOf(ports);
     }
 
     private boolean isActive(List<String> ofService) {

@@ -10,7 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Groups the data that must share a host: all that one service mounts, and all bind sources. Not thread-safe. */
+/**
+ * Groups the volumes and paths that must be on the same host, because a service mounts them together. Not thread-safe.
+ *
+ * <p>For example, {@code web} mounts the volumes a and b, {@code worker} mounts b and c, and {@code db} mounts d. The
+ * groups are (a, b, c) and (d). The sources of all bind mounts are in one group, because one node label stands for all
+ * of them.
+ */
 final class DataGroups {
     /** Stands for the bind sources among a service's volumes. No volume has this key. */
     private static final String PATHS = "/";
@@ -48,11 +54,13 @@ final class DataGroups {
     }
 
     private DataGroup toGroup(Set<String> keys) {
-        return new DataGroup(
-                keys.stream().filter(key -> !key.equals(PATHS)).toList(),
-                keys.contains(PATHS) ? List.copyOf(paths) : List.of(),
-                onManagers.stream()
-                        .anyMatch(service ->
-                                !Collections.disjoint(keys, volumesByService.getOrDefault(service, Set.of()))));
+        List<String> volumes = keys.stream().filter(key -> !key.equals(PATHS)).toList();
+        List<HostPath> hostPaths = keys.contains(PATHS) ? List.copyOf(paths) : List.of();
+        boolean needsManager = onManagers.stream().anyMatch(service -> mountsAny(service, keys));
+        return new DataGroup(volumes, hostPaths, needsManager);
+    }
+
+    private boolean mountsAny(String service, Set<String> keys) {
+        return !Collections.disjoint(keys, volumesByService.getOrDefault(service, Set.of()));
     }
 }

@@ -7,7 +7,14 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The equivalents in a swarm of a Compose project. Not thread-safe. */
+/**
+ * Rewrites a project that was written for {@code docker compose} into one that a swarm can run. Each feature that a
+ * swarm lacks is replaced with its closest equivalent. For example, a bind mount of {@code ./nginx.conf} becomes a
+ * config, and {@code restart: "no"} becomes a restart policy.
+ *
+ * <p>The work is divided among {@link PortEquivalents}, {@link MountEquivalents} and {@link ServiceEquivalents}. The
+ * user's files are not changed. Not thread-safe.
+ */
 public final class Equivalents {
     private final AdaptedModel adapted;
     private final PortEquivalents ports;
@@ -32,7 +39,12 @@ public final class Equivalents {
         services.adaptRestarts();
     }
 
-    /** Adds the aliases. Asks for the stack's resources only if a {@code container_name} may be in use. */
+    /**
+     * Adds network aliases for the names in {@code links} and {@code container_name}.
+     *
+     * @param resources converts the stack. It is called only if a service has a {@code container_name}, to see whether
+     *     that name is used.
+     */
     public void adaptNames(Supplier<List<Resource>> resources) {
         services.adaptNames(resources);
     }
@@ -52,11 +64,12 @@ public final class Equivalents {
         return ports.published();
     }
 
+    /** Returns the volumes and paths that the topology must place on hosts. */
     public List<DataGroup> data() {
         return mounts.data();
     }
 
-    /** Returns the local paths whose place depends on what they hold on this machine, and is not recorded. */
+    /** Returns the mounted local directories that the {@code adapt} block does not list in {@code directories}. */
     public List<UnrecordedDirectory> unrecorded() {
         return mounts.unrecorded();
     }

@@ -40,9 +40,10 @@ sealed interface LocalContent {
                     return new OtherData();
                 }
             }
-            return files.isEmpty()
-                    ? new NoContent()
-                    : files.size() > MAX_FILES ? new OtherData() : new SmallFiles(files);
+            if (files.isEmpty()) {
+                return new NoContent();
+            }
+            return files.size() > MAX_FILES ? new OtherData() : new SmallFiles(files);
         } catch (IOException | UncheckedIOException unreadable) {
             return new OtherData();
         }

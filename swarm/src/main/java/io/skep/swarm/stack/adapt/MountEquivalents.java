@@ -16,7 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Gives each bind mount a form that works on a swarm's nodes, and finds out which data must share a host. Not thread-safe. */
+/**
+ * Gives each bind mount a form that works on a swarm's nodes, which do not have this machine's files. Not thread-safe.
+ *
+ * <ul>
+ *   <li>A small file, such as {@code ./nginx.conf}, becomes a config or a secret.
+ *   <li>A directory that is empty or missing, such as {@code ./pgdata}, becomes a volume.
+ *   <li>A directory with data becomes a path under {@code /srv} on one host, to which the user copies the data.
+ *   <li>A system path, such as {@code /proc}, stays. The Docker socket also constrains the service to a manager.
+ *   <li>Any other absolute path stays, and constrains the service to the host that has the stack's files.
+ * </ul>
+ *
+ * <p>The choice for a directory depends on what it holds on this machine. So it is only proposed here, and the
+ * {@code adapt} block records it in {@code directories}. A recorded choice always wins.
+ */
 final class MountEquivalents {
     private static final Pattern SYSTEM_PATH =
             Pattern.compile("/|/(proc|sys|dev|run|tmp|etc|usr|lib|boot|var/(run|log|lib/docker))(/.*)?");
@@ -30,7 +43,9 @@ final class MountEquivalents {
 
     private final ComposeProject project;
     private final AdaptedModel adapted;
+    /** The {@code directories} of the {@code adapt} block: a volume's key or an absolute path, by local path. */
     private final Map<String, String> recorded;
+
     private final Diagnostics diagnostics;
     private final List<ComposeMount> mounts = new ArrayList<>();
     private final List<ComposeMount> absolute = new ArrayList<>();
@@ -55,7 +70,7 @@ final class MountEquivalents {
                 .forEach(key -> defineVolume(key, project.model().range()));
         for (ComposeMount mount : mounts) {
             if (!mount.isBind()) {
-                declare(mount);
+                addNamedVolume(mount);
             } else if (paths.isLocal(mount)) {
                 adaptLocal(mount);
             } else {
@@ -64,7 +79,10 @@ final class MountEquivalents {
         }
     }
 
-    /** Returns the data to place on hosts. Only this looks at what this machine has at the absolute paths. */
+    /**
+     * Returns the data to place on hosts. Only this method reads the absolute paths on this machine, so a plan does not
+     * depend on them.
+     */
     List<DataGroup> data() {
         absolute.forEach(mount -> groups.addPath(mount.service(), hostPath(mount.source())));
         return groups.list();
@@ -102,8 +120,11 @@ final class MountEquivalents {
         });
     }
 
-    /** A volume with a driver or options may be shared storage, and a global service wants one on each node. */
-    private void declare(ComposeMount mount) {
+    /**
+     * Notes that a named volume needs a host. That does not hold for a volume with a driver or options, which may be
+     * shared storage, or for a global service, which wants a volume on each node.
+     */
+    private void addNamedVolume(ComposeMount mount) {
         Mapping volume = project.model().mapping("volumes").mapping(mount.source());
         if (volume.text("driver").orElse("local").equals("local") && !volume.has("driver_opts") && !isGlobal(mount)) {
             groups.addVolume(mount.service(), mount.source());
@@ -120,7 +141,10 @@ final class MountEquivalents {
                 .startsWith("global");
     }
 
-    /** A recorded place holds whatever this machine has at the path, so that every clone plans the same. */
+    /**
+     * A recorded choice applies regardless of what this machine has at the path, so that every clone of the project
+     * plans the same.
+     */
     private void adaptLocal(ComposeMount mount) {
         String place = recorded.get(paths.recordedAs(mount));
         if (place != null) {
@@ -132,7 +156,7 @@ final class MountEquivalents {
             case LocalContent.SmallFiles(List<Path> files)
             when Files.isRegularFile(source) || paths.isOnlyRead(source) -> toConfigs(mount, source, files);
             case LocalContent.NoContent _ -> adaptEmpty(mount, source);
-            case LocalContent.SmallFiles _, LocalContent.OtherData _ -> proposeHost(mount, source, true);
+            case LocalContent.SmallFiles _, LocalContent.OtherData _ -> proposeCopyOnHost(mount, source);
         }
     }
 
@@ -146,7 +170,7 @@ final class MountEquivalents {
             replace(mount, List.of());
         } else if (paths.overlapsAnotherDirectory(source)) {
             // Two volumes could not show the same files, as a directory and one inside it do.
-            proposeHost(mount, source, false);
+            proposeEmptyDirectoryOnHost(mount, source);
         } else {
             String key = paths.keyOf(mount, source);
             adapted.note(
@@ -202,7 +226,7 @@ final class MountEquivalents {
         }
     }
 
-    /** Plans and states show a config's content. */
+    /** A file that seems to be confidential becomes a secret, because plans and states show a config's content. */
     private String kindOf(Path file) {
         return SECRET_FILE
                         .matcher(paths.projectDirectory().relativize(file).toString())
@@ -211,21 +235,31 @@ final class MountEquivalents {
                 : "config";
     }
 
-    /** No block creates a path that has data here, so the service cannot start until the data is on the host. */
-    private void proposeHost(ComposeMount mount, Path source, boolean hasData) {
+    /** No block creates this path, so that the service cannot start until the user has copied the data there. */
+    private void proposeCopyOnHost(ComposeMount mount, Path source) {
+        String path = pathOnHost(mount, source);
+        adapted.note(
+                mount.service(),
+                mount.source() + " holds data, so the service mounts your copy of it at " + path + " on one host.");
+        propose(mount, path);
+        String local = project.files().path("").relativize(source).toString();
+        groups.addPath(mount.service(), new HostPath(path, Optional.of(local.isEmpty() ? "." : local), false));
+    }
+
+    private void proposeEmptyDirectoryOnHost(ComposeMount mount, Path source) {
+        String path = pathOnHost(mount, source);
+        adapted.note(
+                mount.service(),
+                mount.source() + " overlaps another mount, so it becomes the directory " + path + " on one host.");
+        propose(mount, path);
+        groups.addPath(mount.service(), new HostPath(path, Optional.empty(), true));
+    }
+
+    private String pathOnHost(ComposeMount mount, Path source) {
         Path relative = source.startsWith(paths.projectDirectory())
                 ? paths.projectDirectory().relativize(source)
                 : Path.of(paths.keyOf(mount, source));
-        String path = Path.of("/srv", project.name()).resolve(relative).toString();
-        String reason = hasData
-                ? " holds data, so the service mounts your copy of it at "
-                : " overlaps another mount, so it becomes the directory ";
-        adapted.note(mount.service(), mount.source() + reason + path + " on one host.");
-        propose(mount, path);
-        String local = project.files().path("").relativize(source).toString();
-        groups.addPath(
-                mount.service(),
-                new HostPath(path, Optional.of(local.isEmpty() ? "." : local).filter(_ -> hasData), !hasData));
+        return Path.of("/srv", project.name()).resolve(relative).toString();
     }
 
     private void adaptAbsolute(ComposeMount mount) {

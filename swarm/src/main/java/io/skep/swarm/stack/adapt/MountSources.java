@@ -59,9 +59,13 @@ final class MountSources {
             return mount.source();
         }
         Path relative = projectDirectory().relativize(localPath(mount));
-        return relative.toString().isEmpty() ? "." : (relative.startsWith("..") ? "" : "./") + relative;
+        if (relative.toString().isEmpty()) {
+            return ".";
+        }
+        return relative.startsWith("..") ? relative.toString() : "./" + relative;
     }
 
+    /** Returns whether no service writes to a path, or to one above or below it. */
     boolean isOnlyRead(Path source) {
         return localMounts()
                 .filter(mount -> overlap(localPath(mount), source))
@@ -83,7 +87,11 @@ final class MountSources {
         return one.startsWith(other) || other.startsWith(one);
     }
 
-    /** Returns the name of the volume, config or secret for a path: the same for the same path, and unused in the files. */
+    /**
+     * Returns the key of the volume, config or secret that replaces a path. The same path always gets the same key. For
+     * {@code ./db/data} that is {@code data}, or {@code db-data} after the service {@code db} if the short key is
+     * ambiguous or taken.
+     */
     String keyOf(ComposeMount mount, Path path) {
         String known = keys.get(path);
         if (known != null) {
@@ -101,7 +109,10 @@ final class MountSources {
         return key;
     }
 
-    /** A config's name has at most 64 characters, with the stack's name and a digest. */
+    /**
+     * Makes a valid key of a file name. It is shortened, because a config's name has at most 64 characters, including
+     * the stack's name and a digest.
+     */
     private String toKey(String name) {
         String words =
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^[^a-z]+", "");

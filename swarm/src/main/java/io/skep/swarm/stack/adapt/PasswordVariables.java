@@ -13,6 +13,7 @@ import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +22,24 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the variables of the environment, {@code .env} and the env files that seem to be passwords. */
+/**
+ * Finds the variables that seem to be passwords, in skep's environment, in {@code .env} and in the services' env files.
+ * A variable counts in three cases:
+ *
+ * <ul>
+ *   <li>Its name suggests a password, as {@code DB_PASSWORD} does.
+ *   <li>Its value is a URL with a password.
+ *   <li>A Compose file uses it as a password, as in <code>POSTGRES_PASSWORD: ${PW}</code>.
+ * </ul>
+ */
 public record PasswordVariables(ComposeProject project) {
-    private static final Pattern NAME = Pattern.compile(
+    private static final Pattern PASSWORD_NAME = Pattern.compile(
             "(?i)(?!.*_(FILE|PATH|DIR)$).*(PASS|SECRET|TOKEN|_KEY|APIKEY|_PWD|_PW$|SALT|CREDENTIAL|_DSN$).*");
     private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/\\s]*:[^/\\s]+@");
-    private static final Pattern SETTING = Pattern.compile("(?i)|true|false|null|yes|no|\\d{1,4}|(\\.{1,2}|~)/.*");
+    /** Values that are no password whatever their name: nothing, a boolean, a small number or a relative path. */
+    private static final Pattern HARMLESS_VALUE =
+            Pattern.compile("(?i)|true|false|null|yes|no|\\d{1,4}|(\\.{1,2}|~)/.*");
+
     private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)(?:\\$\\$)*\\$\\{?(\\w+)");
 
     /** A key whose value starts with a variable, as in {@code PASSWORD: "${PW}"}. The groups are the key and the variable. */
@@ -55,36 +68,53 @@ public record PasswordVariables(ComposeProject project) {
     /** Marks the warning about a password that could not be hidden. */
     public record UnhiddenPassword(String name) implements Diagnostic.Extra {}
 
-    /** Leaves out what the stack's {@code environment} sets to a plain value, since the topology says what is sensitive there. */
+    /**
+     * Returns the passwords by name, except those that the stack's {@code environment} sets: there the topology says
+     * what is sensitive.
+     */
     public List<PasswordVariable> find() {
-        List<PasswordVariable> found = new ArrayList<>();
+        List<PasswordVariable> found = new ArrayList<>(findInComposeVariables());
+        envFilePaths().forEach(path -> found.addAll(findInEnvFile(path)));
+        found.sort(Comparator.comparing(PasswordVariable::name));
+        return List.copyOf(found);
+    }
+
+    private List<PasswordVariable> findInComposeVariables() {
         String dotEnv = new FilePaths(project.directory()).rebase(".env");
         Set<String> usedAsPasswords = usedAsPasswords();
-        usedVariables()
-                .distinct()
-                .filter(name -> inBlock(name) instanceof Value.Nothing)
-                .forEach(name -> {
-                    String value = project.variables().text(name).orElse("");
-                    if (isPassword(name, value)
-                            || (usedAsPasswords.contains(name)
-                                    && !SETTING.matcher(value).matches())) {
-                        found.add(new PasswordVariable(
-                                name, value, !project.variables().isFromFile(name) || isLiteral(dotEnv, name, value)));
-                    }
-                });
-        project.services().values().stream()
+        List<PasswordVariable> found = new ArrayList<>();
+        for (String name : usedVariables().distinct().toList()) {
+            if (!(inBlock(name) instanceof Value.Nothing)) {
+                continue;
+            }
+            String value = project.variables().text(name).orElse("");
+            boolean isUsedAsPassword = usedAsPasswords.contains(name)
+                    && !HARMLESS_VALUE.matcher(value).matches();
+            if (isPassword(name, value) || isUsedAsPassword) {
+                boolean isLiteral = !project.variables().isFromFile(name) || isLiteral(dotEnv, name, value);
+                found.add(new PasswordVariable(name, value, isLiteral));
+            }
+        }
+        return found;
+    }
+
+    private List<String> envFilePaths() {
+        return project.services().values().stream()
                 .flatMap(service -> service.items("env_file").stream())
-                .flatMap(
-                        file -> (file instanceof Mapping options ? options.text("path") : YamlNode.text(file)).stream())
+                .map(file -> file instanceof Mapping options ? options.text("path") : YamlNode.text(file))
+                .flatMap(Optional::stream)
                 .distinct()
-                .forEach(path -> envFileVariables(path).forEach((name, value) -> {
-                    if (isPassword(name, value) && !(inBlock(name) instanceof Value.Text)) {
-                        found.add(new PasswordVariable(name, value, isLiteral(path, name, value)));
-                    }
-                }));
-        return found.stream()
-                .sorted(Comparator.comparing(PasswordVariable::name))
                 .toList();
+    }
+
+    private List<PasswordVariable> findInEnvFile(String path) {
+        List<PasswordVariable> found = new ArrayList<>();
+        envFileVariables(path).forEach((name, value) -> {
+            if (isPassword(name, value) && !(inBlock(name) instanceof Value.Text)) {
+                found.add(new PasswordVariable(name, value, isLiteral(path, name, value)));
+            }
+        });
+        return found;
     }
 
     /** Returns the variables that the files use and nothing sets. Any of them may have been a password when the stack was deployed. */
@@ -97,12 +127,10 @@ public record PasswordVariables(ComposeProject project) {
 
     /** Returns the names that have a literal value wherever they are set. */
     public static List<String> literalNames(List<PasswordVariable> passwords) {
-        return passwords.stream()
-                .map(PasswordVariable::name)
-                .distinct()
-                .filter(name -> passwords.stream()
-                        .allMatch(other -> other.isLiteral() || !other.name().equals(name)))
-                .toList();
+        Set<String> names = new LinkedHashSet<>();
+        passwords.forEach(password -> names.add(password.name()));
+        passwords.stream().filter(password -> !password.isLiteral()).forEach(password -> names.remove(password.name()));
+        return List.copyOf(names);
     }
 
     private Value inBlock(String name) {
@@ -134,7 +162,8 @@ public record PasswordVariables(ComposeProject project) {
             ASSIGNMENT
                     .matcher(text)
                     .results()
-                    .filter(assignment -> NAME.matcher(assignment.group(1)).matches())
+                    .filter(assignment ->
+                            PASSWORD_NAME.matcher(assignment.group(1)).matches())
                     .forEach(assignment -> names.add(assignment.group(2)));
             VARIABLE_AS_URL_PASSWORD.matcher(text).results().forEach(url -> names.add(url.group(1)));
         }
@@ -163,7 +192,8 @@ public record PasswordVariables(ComposeProject project) {
     }
 
     private static boolean isPassword(String name, String value) {
-        return (NAME.matcher(name).matches() && !SETTING.matcher(value).matches())
+        return (PASSWORD_NAME.matcher(name).matches()
+                        && !HARMLESS_VALUE.matcher(value).matches())
                 || URL_WITH_PASSWORD.matcher(value).find();
     }
 }

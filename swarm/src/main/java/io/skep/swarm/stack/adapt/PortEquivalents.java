@@ -12,7 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Decides which ports stay published: not those that a proxy serves, nor those that the file keeps from the world. Not thread-safe. */
+/**
+ * Decides which of a Compose project's ports stay published. Not thread-safe. A port is withdrawn in three cases:
+ *
+ * <ul>
+ *   <li>The {@code adapt} block says that a reverse proxy serves it.
+ *   <li>The file binds it to one address, as in {@code 127.0.0.1:5432:5432}. A swarm would publish it on all addresses.
+ *   <li>It has no fixed published number, so no firewall rule could open it.
+ * </ul>
+ */
 final class PortEquivalents {
     private static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
 
@@ -40,7 +48,10 @@ final class PortEquivalents {
         return List.copyOf(published);
     }
 
-    /** An entry that outlives a change of the port would let the new one be published. It may be for an inactive profile. */
+    /**
+     * Reports each entry of {@code proxied} that matches no port, in any profile. If the file's port had changed and
+     * the stale entry went unnoticed, the new port would be published.
+     */
     void checkEntries(SourceRange location, Diagnostics diagnostics) {
         List<String> candidates = project.proxiablePorts();
         for (String entry : proxied) {
@@ -90,8 +101,8 @@ final class PortEquivalents {
 
     /** Returns how {@code proxied} names a port, or empty if no proxy can serve it. */
     static Optional<String> proxyEntry(String service, PortRange port) {
-        return Optional.of(service + ":" + port.target().first())
-                .filter(_ -> port.protocol().equals("tcp") && port.count() == 1);
+        boolean isSingleTcpPort = port.protocol().equals("tcp") && port.count() == 1;
+        return isSingleTcpPort ? Optional.of(service + ":" + port.target().first()) : Optional.empty();
     }
 
     static String text(PortRange.Span span) {

@@ -16,39 +16,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds the equivalents for builds, restart policies, container names and networks. */
+/**
+ * Rewrites the keys of a Compose service that a swarm would ignore: {@code build}, {@code restart},
+ * {@code container_name} and {@code links}. See {@link Equivalents}.
+ */
 record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
 
-    /** A published image stands in for a build whose source is not here. */
+    /**
+     * Keeps each build whose Dockerfile is on this machine. Without the Dockerfile, the service's {@code image} is
+     * pulled instead.
+     */
     void adaptBuilds(Diagnostics diagnostics) {
         project.services().forEach((name, service) -> {
-            if (!service.has("build")) {
-                return;
-            }
-            Mapping build = service.mapping("build");
-            String dockerfile = new FilePaths(build.text("context").orElse(project.directory()))
-                    .rebase(build.text("dockerfile").orElse("Dockerfile"));
-            if (build.has("dockerfile_inline") || Files.exists(project.files().path(dockerfile))) {
-                adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the nodes.");
-                Path context = project.files().path(build.text("context").orElse(project.directory()));
-                if (project.files().path("").startsWith(context.normalize())) {
-                    adapted.note(
-                            name,
-                            "Its build context holds the topology. List *.hcl in .dockerignore, or each edit of it builds the image again.");
-                }
-            } else if (service.has("image")) {
-                adapted.note(name, "Its image is pulled, because " + dockerfile + " is not here to build it.");
-                adapted.set(adapted.service(name).without("build"), "services", name);
-            } else {
-                diagnostics.add(Diagnostic.error(
-                                "Cannot read file",
-                                "The service " + name + " is built from " + dockerfile + ", which does not exist.",
-                                service.keyRange("build"))
-                        .withHint("Run skep in a checkout of its source, or give it an \"image\"."));
+            if (service.has("build")) {
+                adaptBuild(name, service, diagnostics);
             }
         });
     }
 
+    private void adaptBuild(String name, Mapping service, Diagnostics diagnostics) {
+        Mapping build = service.mapping("build");
+        String context = build.text("context").orElse(project.directory());
+        String dockerfile =
+                new FilePaths(context).rebase(build.text("dockerfile").orElse("Dockerfile"));
+        if (build.has("dockerfile_inline") || Files.exists(project.files().path(dockerfile))) {
+            adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the nodes.");
+            Path topologyDirectory = project.files().path("");
+            if (topologyDirectory.startsWith(project.files().path(context).normalize())) {
+                adapted.note(
+                        name,
+                        "Its build context holds the topology."
+                                + " List *.hcl in .dockerignore, or each edit of it builds the image again.");
+            }
+        } else if (service.has("image")) {
+            adapted.note(name, "Its image is pulled, because " + dockerfile + " is not here to build it.");
+            adapted.set(adapted.service(name).without("build"), "services", name);
+        } else {
+            diagnostics.add(Diagnostic.error(
+                            "Cannot read file",
+                            "The service " + name + " is built from " + dockerfile + ", which does not exist.",
+                            service.keyRange("build"))
+                    .withHint("Run skep in a checkout of its source, or give it an \"image\"."));
+        }
+    }
+
+    /** Keeps a swarm from restarting a command that should run once. What the file sets under {@code deploy} wins. */
     void adaptRestarts() {
         project.services().forEach((name, service) -> {
             Mapping deploy = service.mapping("deploy");
@@ -109,10 +121,12 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
     private void addAlias(String name, String alias, SourceRange location) {
         Mapping networks = new Mapping(ComposeMerger.networks(adapted.service(name)), location);
         for (String network : networks.entries().keySet()) {
-            if (adapted.service(name)
+            // An alias needs a network to hang on, so the implicit default network is written out first.
+            boolean listsNetworks = adapted.service(name)
                     .nested("networks")
                     .filter(given -> !given.entries().isEmpty())
-                    .isEmpty()) {
+                    .isPresent();
+            if (!listsNetworks) {
                 adapted.set(networks, "services", name, "networks");
             }
             if (!networks.mapping(network).texts("aliases").contains(alias)) {

@@ -8,7 +8,10 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An entry of a service's {@code ports} that has a loopback address. The warning about that entry carries it. */
+/**
+ * An entry of a service's {@code ports} with a loopback address, such as {@code 127.0.0.1:5432:5432}. It is attached to
+ * the warning about that entry, so that {@code LoopbackPorts} can refuse a plan that would newly publish the port.
+ */
 public record LoopbackPort(Address service, PortRange range) implements Diagnostic.Extra {
 
     /** Returns whether a change of the service's spec publishes one of the entry's ports. */
@@ -21,9 +24,14 @@ public record LoopbackPort(Address service, PortRange range) implements Diagnost
                 .filter(port -> port.protocol().is(range.protocol())
                         && contains(range.published(), port.published().known().orElse(0L))
                         && contains(range.target(), port.target().known().orElse(0L)))
-                .map(port -> port.published().known().orElse(0L) + ":"
-                        + port.target().known().orElse(0L) + (port.isHostMode() ? " host" : ""))
+                .map(LoopbackPort::describe)
                 .collect(Collectors.toSet());
+    }
+
+    private static String describe(ServiceSpec.Port port) {
+        long published = port.published().known().orElse(0L);
+        long target = port.target().known().orElse(0L);
+        return published + ":" + target + (port.isHostMode() ? " host" : "");
     }
 
     private static boolean contains(PortRange.Span span, long port) {

@@ -47,7 +47,10 @@ record ServiceDefaults(StackSpec stack, Mapping definition) {
         return body.with("update", fitting.overlaidWith(setInFile(body)));
     }
 
-    /** The converted block has a service's own defaults too, which must not hide the stack's. */
+    /**
+     * Returns the update settings that the Compose file itself sets. The converted block also has the defaults of a
+     * {@code service} block, which must not override the stack's.
+     */
     private Entries setInFile(Entries body) {
         Mapping config = definition.mapping("deploy").mapping("update_config");
         TreeMap<String, Value> fields = new TreeMap<>();
@@ -58,7 +61,10 @@ record ServiceDefaults(StackSpec stack, Mapping definition) {
         return new Entries(fields);
     }
 
-    /** A job cannot have update settings. And Swarm would roll back any other task that ends, even with success. */
+    /**
+     * Such a service gets no update settings. A job cannot have any, and with them Swarm would roll back a task that
+     * exits, even with success.
+     */
     private static boolean runsOnce(ServiceSpec service) {
         return service.mode().isJob() || service.restartCondition().equals(Optional.of("none"));
     }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Loads a Compose project that no stack has yet.
+ * Loads a Compose project for {@code skep init -compose}, before any topology has a {@code stack} block for it.
  *
  * @param paths the files, relative to the topology's directory
  */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The sites that {@code init} was asked for, checked against the project. */
+/** The sites that {@code skep init -site=DOMAIN=SERVICE[:PORT]} asks for, checked against the Compose project. */
 record ProposedSites(ComposeProject project, List<ServedSite> sites) {
     private static final List<Integer> PROXY_PORTS = List.of(80, 443);
 
@@ -26,6 +26,7 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
         return new ProposedSites(project, sites);
     }
 
+    /** Finds the container port of a site. The port may be omitted if the service lists exactly one. */
     private static ServedSite resolve(ComposeProject project, SiteRequest request) {
         Mapping service = project.services().get(request.service());
         if (service == null) {
@@ -77,7 +78,10 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
         }
     }
 
-    /** An application that is told its own address keeps sending browsers there. */
+    /**
+     * Notes variables such as {@code APP_URL=http://localhost:3000}, with which an application would redirect browsers
+     * to localhost.
+     */
     List<String> localUrlNotes() {
         List<String> notes = new ArrayList<>();
         for (ServedSite site : sites) {

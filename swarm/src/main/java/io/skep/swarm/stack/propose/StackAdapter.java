@@ -27,7 +27,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Makes the decisions that a stack's {@code adapt} block records, and checks them by loading the stack. */
+/**
+ * Proposes a stack's {@code adapt} block for {@code skep init -compose}. It decides which ports a proxy serves and what
+ * replaces each local directory. Then it loads the stack with those decisions, so that {@code init} never writes a
+ * topology that does not load.
+ */
 public final class StackAdapter {
     private final ProjectLoader loader;
     private final ComposeProject project;
@@ -88,7 +92,10 @@ public final class StackAdapter {
                 : Optional.of("Plans and states hold only a digest of " + Wording.list(hidden, 5) + ".");
     }
 
-    /** {@code docker compose} reads this file without being told to. It often holds settings for development. */
+    /**
+     * Returns a note if there is an override file that the stack does not list. {@code docker compose} reads that file
+     * by default, but skep does not, because it often holds settings for development.
+     */
     private Optional<String> unreadOverride() {
         return Stream.of(".override.yaml", ".override.yml")
                 .map(this::besideFirstFile)

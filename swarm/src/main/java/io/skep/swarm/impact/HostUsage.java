@@ -1,0 +1,128 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.PortListener;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.network.SwarmNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What is in use on a host outside the swarm, for {@link StandaloneCollisions}. What cannot be read is left out, with a
+ * warning.
+ *
+ * @param containers the running standalone containers
+ * @param networks the names of the local networks that the query asks for
+ * @param ports what holds the ports that the query asks for
+ */
+record HostUsage(Address host, List<HostUsage.Standalone> containers, List<String> networks, List<PortHolder> ports) {
+
+    /**
+     * What to look for. A plan reads no more than its changes can collide with.
+     *
+     * @param containers whether to list the containers
+     * @param networks the names of the networks that the plan creates
+     * @param ports the ports that the plan begins to publish, such as {@code 80/tcp}
+     */
+    record Query(boolean containers, List<String> networks, Set<String> ports) {
+
+        /** Returns the part of this query that a host without an engine can answer. */
+        Query onlyPorts() {
+            return new Query(false, List.of(), ports);
+        }
+    }
+
+    /**
+     * A running container that is no task.
+     *
+     * @param written the names of the volumes and the paths of the bind mounts that it can write to
+     */
+    record Standalone(String name, Set<String> written) {}
+
+    static HostUsage read(ReadContext context, Address host, Query query) throws InterruptedException {
+        List<ListedContainer> running = new ArrayList<>();
+        List<String> networks = new ArrayList<>();
+        try {
+            if (query.containers() || !query.networks().isEmpty()) {
+                EngineReader engine = HostEngines.reader(context, host);
+                if (query.containers()) {
+                    running.addAll(ListedContainer.listRunning(engine));
+                }
+                networks.addAll(readNetworks(engine, query.networks()));
+            }
+        } catch (RemoteException e) {
+            context.progress(
+                    "warning: the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
+        }
+
+        List<Standalone> containers = new ArrayList<>();
+        List<PortHolder> ports = new ArrayList<>();
+        // A task on the host's network looks like any other program, and the plan may be about to replace it.
+        boolean programMayBeTask = false;
+        for (ListedContainer container : running) {
+            if (container.isStandalone(context, host)) {
+                containers.add(new Standalone(container.name(), container.writableSources()));
+                container.publishedPorts().stream()
+                        .filter(query.ports()::contains)
+                        .forEach(port -> ports.add(PortHolder.container(host, port, container.name())));
+            } else if (container.usesHostNetwork()) {
+                programMayBeTask = true;
+            }
+        }
+        for (PortListener listener : readListeners(context, host, query.ports())) {
+            boolean blocksTasks = listener.isIpv4() && listener.program().isPresent() && !programMayBeTask;
+            ports.add(new PortHolder(host, listener.ports(), listener.user(), listener.program(), blocksTasks));
+        }
+        return new HostUsage(host, containers, networks, ports);
+    }
+
+    private static List<String> readNetworks(EngineReader engine, List<String> names)
+            throws RemoteException, InterruptedException {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        return SwarmNetwork.listLocal(engine).stream()
+                .map(SwarmNetwork::name)
+                .filter(names::contains)
+                .toList();
+    }
+
+    /** A program on the loopback address counts too, because a published port is bound on all addresses. */
+    private static List<PortListener> readListeners(ReadContext context, Address host, Set<String> ports)
+            throws InterruptedException {
+        if (ports.isEmpty()) {
+            return List.of();
+        }
+        try {
+            CommandResult result = context.connectReadOnly(host).query(PortListener.COMMAND);
+            if (!result.isSuccess() && result.stdout().isBlank()) {
+                throw new RemoteException(result.stderr().strip(), false);
+            }
+            return PortListener.parse(result.stdout()).stream()
+                    .filter(listener -> !listener.isDockers() && ports.contains(listener.ports()))
+                    .toList();
+        } catch (RemoteException | UserError e) {
+            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    boolean isEmpty() {
+        return containers.isEmpty() && networks.isEmpty() && ports.isEmpty();
+    }
+
+    /** Describes the containers that can write to a volume or a path, as in {@code container db on w1}. */
+    List<String> writersOf(String source) {
+        return containers.stream()
+                .filter(container -> container.written().contains(source))
+                .map(container -> "container " + container.name() + " on " + host.label())
+                .toList();
+    }
+}
