@@ -26,14 +26,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names of the registries that a topology makes each host pull from. An image is left out if its name is sensitive
- * or unknown, or if an archive that has yet to be built may contain it. Not thread-safe.
+ * Lists the registries that each host must pull from, so that the preflight checks can test their names in DNS. Not
+ * thread-safe.
+ *
+ * <p>An image is left out if its name is sensitive or unknown, or if the host gets it from an archive.
  */
 public final class RequiredRegistries {
     private static final String DOCKER_HUB = "registry-1.docker.io";
     private static final String MIRRORS = "registry_mirrors";
 
-    /** What needs no name server. The images that skep builds are named after localhost. */
+    /**
+     * Servers that need no DNS lookup: IP addresses and localhost, which is also in the names of the images that skep
+     * builds.
+     */
     private static final Pattern NOT_A_NAME = Pattern.compile("|localhost|[0-9.]+|\\[.*");
 
     private final SortedMap<Address, Resource> resources;
@@ -97,7 +102,10 @@ public final class RequiredRegistries {
         return images;
     }
 
-    /** Constraints may depend on what only the swarm knows, so they are trusted to select the nodes that preload the image. */
+    /**
+     * Returns whether a service has constraints, and some node preloads its image. Only the swarm can evaluate
+     * constraints in full, so they are trusted to select those nodes.
+     */
     private boolean staysOnPreloadingNodes(Entries service, String image) {
         return TopologyFacts.Service.of(service).mayBeConstrained()
                 && statusOnNodes.computeIfAbsent(image, preloaded::onAnyNode) != PreloadStatus.NOT_PRELOADED;

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The tags to which a plan gives another image, by loading archives into engines that exist. */
+/**
+ * The image tags that will point to another image once a plan has loaded its archives into existing engines. For
+ * example, {@code app.tar} was saved again, so {@code app:latest} changes on each node that preloads it.
+ */
 public record PendingLoads(List<Load> loads) {
 
     /** Why a tag is loaded. */
@@ -58,18 +61,22 @@ public record PendingLoads(List<Load> loads) {
                 .collect(Collectors.toSet());
         List<Change.Update> engines = new ArrayList<>();
         for (Change change : changes) {
-            if (change instanceof Change.Update update
-                    && update.address().is(Kinds.ENGINE)
-                    && !context.outputs(update.address().node()).equals(Entries.NONE)
-                    && update.differences().stream()
-                            .map(EnginePart::topLevelAttribute)
-                            .anyMatch(EngineSpec.PRELOAD::equals)) {
+            if (change instanceof Change.Update update && changesPreloadOfNode(context, update)) {
                 engines.add(update);
             }
         }
         return new PendingLoads(FanOut.map(engines, parallelism, engine -> loadsOf(context, engine, unbuilt)).stream()
                 .flatMap(List::stream)
                 .toList());
+    }
+
+    private static boolean changesPreloadOfNode(ReadContext context, Change.Update update) {
+        boolean isNodesEngine = update.address().is(Kinds.ENGINE)
+                && !context.outputs(update.address().node()).equals(Entries.NONE);
+        return isNodesEngine
+                && update.differences().stream()
+                        .map(EnginePart::topLevelAttribute)
+                        .anyMatch(EngineSpec.PRELOAD::equals);
     }
 
     private static List<Load> loadsOf(ReadContext context, Change.Update engine, Set<String> unbuilt)
@@ -83,7 +90,11 @@ public record PendingLoads(List<Load> loads) {
         }
     }
 
-    /** @param digestLines the output of {@link PresentImages#DIGESTS} */
+    /**
+     * The images that one engine has now.
+     *
+     * @param digestLines the output of {@link PresentImages#DIGESTS}
+     */
     private record HostImages(
             ReadContext context,
             Address engine,

@@ -31,13 +31,12 @@ public final class OutdatedBackupScripts implements PlanCheck {
             throws RemoteException, InterruptedException {
         List<Address> outdated = new ArrayList<>();
         for (Address backup : scope.desired().apply(Kinds.BACKUP).keySet()) {
-            if (context.observed(backup) instanceof Observed.Present timer
-                    && BackupRecord.read(
-                                    context,
-                                    OnHostType.hostOf(backup, timer.values()),
-                                    BackupSpec.of(timer.values()).volume())
-                            .outdated()) {
-                outdated.add(backup);
+            if (context.observed(backup) instanceof Observed.Present timer) {
+                Address host = OnHostType.hostOf(backup, timer.values());
+                String volume = BackupSpec.of(timer.values()).volume();
+                if (BackupRecord.read(context, host, volume).outdated()) {
+                    outdated.add(backup);
+                }
             }
         }
         return outdated.isEmpty() ? Optional.empty() : Optional.of(new Outdated(outdated));

@@ -8,9 +8,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Runs a volume's drill now. The drill goes on if skep stops waiting for it.
+ * Runs a volume's drill now: a test restore of its newest snapshot. The drill goes on if skep stops waiting for it.
  *
- * @param stamp is new for each drill, or else the host would answer with the result of an earlier one
+ * @param stamp a value that is new for each drill, so that the host does not answer with the result of an earlier one
  */
 public record RunDrill(Address address, Address target, String volume, String stamp) implements Step.Harmless {
 

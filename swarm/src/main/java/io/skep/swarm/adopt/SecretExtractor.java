@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.swarm.document.AdoptedResource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,9 +25,14 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
+/**
+ * Keeps what looks like a secret out of a topology that skep generates from a running swarm. Not thread-safe.
+ *
+ * <p>For example, a service has {@code DB_PASSWORD=hunter2} and {@code DB_URL=postgres://app:hunter2@db}. Each value is
+ * replaced by a new sensitive variable. If the topology already has an expression for {@code hunter2}, that expression
+ * is used instead, also inside the URL. Such an expression is called a reference here.
+ */
 public final class SecretExtractor {
 
     /** The fields, at any depth, that hold text of the user's own. The others hold names and numbers, which a password may equal. */
@@ -40,7 +46,10 @@ public final class SecretExtractor {
             + ")\\w*(?<!_file)\"?\\s*[=:]\\s*\"?[^\\s\"/$]|requirepass\\s+[^\\s$]"
             + "|://[\\w-]{20,}@|\"auth\"\\s*:\\s*\"[^\"$]|(?-i:(Basic|Bearer) (?![a-z]+\\b))[\\w+/.-]{8,}");
 
-    /** The name of a decoded text. It is a telling one, because what is encoded along with a secret is often another. */
+    /**
+     * The name under which a text that was decoded from Base64 is judged. It matches {@link #NAME} on purpose, because
+     * what is encoded together with a secret is often secret too.
+     */
     private static final String ENCODED = "encoded_secret";
 
     /** A {@code $} that is the whole password of a URL, and what precedes it. */
@@ -57,11 +66,16 @@ public final class SecretExtractor {
     private static final Pattern HARMLESS =
             Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
 
-    /** The longest text comes first, because one may start with another. */
+    /**
+     * The expression for each secret that the topology has, by its text. The longest text comes first, because one may
+     * start with another.
+     */
     private final Map<String, String> references =
             new TreeMap<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
+    /** The expression for each secret found so far, by its text: the references and the new variables. */
     private final Map<String, String> expressions;
+
     private final Predicate<String> isKnownSecret;
     private final Predicate<String> isTaken;
     private final SortedMap<String, String> variables = new TreeMap<>();
@@ -84,7 +98,10 @@ public final class SecretExtractor {
         this.isTaken = isTaken;
     }
 
-    /** Returns the objects without their secrets. A secret that appears under a telling name is also replaced where it does not. */
+    /**
+     * Returns the objects without their secrets. It makes two passes, so that a secret which is recognized by its name
+     * in one place is also replaced in all other places.
+     */
     public List<AdoptedResource> extract(List<AdoptedResource> objects) {
         objects.forEach(this::extract);
         replaced.clear();
@@ -121,17 +138,7 @@ public final class SecretExtractor {
             parts.replaceAll((key, part) -> extract(owner, key, part));
             return new Entries(parts);
         } else if (value instanceof Items(var items)) {
-            // An option names the argument after it.
-            return new Items(IntStream.range(0, items.size())
-                    .mapToObj(index -> extract(
-                            owner,
-                            index > 0
-                                            && items.get(index - 1) instanceof Text(String option)
-                                            && option.matches("-[\\w.-]+")
-                                    ? option
-                                    : name,
-                            items.get(index)))
-                    .toList());
+            return extractFromList(owner, name, items);
         } else if (value instanceof Text(String text) && isSecret(name, text)) {
             String expression = expressionFor(owner, name, text);
             boolean isTemplate = expression.startsWith("\"") || expression.startsWith("join(");
@@ -139,6 +146,19 @@ public final class SecretExtractor {
             return HclBlockWriter.expression(expression);
         }
         return value;
+    }
+
+    /**
+     * An option names the argument after it, so the second item of {@code ["--password", "x"]} counts as a password.
+     */
+    private Value extractFromList(String owner, String name, List<Value> items) {
+        List<Value> extracted = new ArrayList<>();
+        String nextName = name;
+        for (Value item : items) {
+            extracted.add(extract(owner, nextName, item));
+            nextName = item instanceof Text(String option) && option.matches("-[\\w.-]+") ? option : name;
+        }
+        return new Items(extracted);
     }
 
     /**
@@ -233,15 +253,24 @@ public final class SecretExtractor {
     }
 
     private boolean isSecret(String name, String text) {
-        return expressions.keySet().stream()
-                        .anyMatch(known -> known.length() < 8 ? text.equals(known) : text.contains(known))
+        return repeatsSecret(text)
                 || isKnownSecret.test(text)
                 || CONTENT.matcher(text).find()
                 || decodedParts(text).values().stream().anyMatch(decoded -> isSecret("", decoded))
-                || (NAME.matcher(name).find()
-                        && !text.startsWith("--")
-                        && !name.matches("(?i).*[_-]file")
-                        && !HARMLESS.matcher(text).matches());
+                || isNamedLikeSecret(name, text);
+    }
+
+    /** A short secret must be the whole text, because it could be part of another text by chance. */
+    private boolean repeatsSecret(String text) {
+        return expressions.keySet().stream()
+                .anyMatch(known -> known.length() < 8 ? text.equals(known) : text.contains(known));
+    }
+
+    private static boolean isNamedLikeSecret(String name, String text) {
+        return NAME.matcher(name).find()
+                && !text.startsWith("--")
+                && !name.matches("(?i).*[_-]file")
+                && !HARMLESS.matcher(text).matches();
     }
 
     private String declare(String owner, String name, String text) {

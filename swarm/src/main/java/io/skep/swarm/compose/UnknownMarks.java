@@ -19,9 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Carries values that are unknown until apply through the Compose loader, which works on plain strings. A mark stands for
- * an expression of the topology language, and {@link #restore} turns each string with marks into an unknown value. {@link
- * UnknownPlaces} says where marks may be. Not thread-safe.
+ * Carries values that are unknown until apply through the Compose loader, which works on plain strings. Not
+ * thread-safe.
+ *
+ * <p>Each such value is replaced by a mark: a short, unique string that stands for an expression of the topology
+ * language. For example, <code>http://${HOST}/api</code> with an unknown {@code HOST} becomes {@code http://}, a mark
+ * and {@code /api}. After loading, {@link #restore} turns that string into an unknown value that joins the three parts
+ * during the apply. {@link UnknownPlaces} says where marks are allowed.
  */
 public final class UnknownMarks {
 
@@ -66,7 +70,10 @@ public final class UnknownMarks {
                 .lookingAt();
     }
 
-    /** Returns a variable's text as {@code $NAME} substitutes it. */
+    /**
+     * Returns a variable's text as {@code $NAME} substitutes it: an unknown value that turns out to be null becomes an
+     * empty string.
+     */
     String orEmpty(String value) throws InterpolationException {
         Marked marked = byMark.get(value);
         boolean mayBeNull = marked != null
@@ -77,7 +84,12 @@ public final class UnknownMarks {
         return mayBeNull ? choose(value, false, value, "") : value;
     }
 
-    /** Returns the mark of one of two texts. Only the one that is chosen is evaluated. */
+    /**
+     * Returns the mark of a conditional expression, as for <code>${NAME:-default}</code>. The apply evaluates only the
+     * chosen text.
+     *
+     * @param emptyIsUnset whether an empty value selects {@code ifUnset}, as it does in the forms with a colon
+     */
     String choose(String value, boolean emptyIsUnset, String ifSet, String ifUnset) throws InterpolationException {
         String mark = compute(
                 "%1$s != null" + (emptyIsUnset ? " && %1$s != \"\"" : "") + " ? %2$s : %3$s", value, ifSet, ifUnset);

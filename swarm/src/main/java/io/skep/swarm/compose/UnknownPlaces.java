@@ -10,10 +10,17 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.regex.Pattern;
 
-/** Refuses a variable that is unknown until apply wherever it does more than fill in a value. */
+/**
+ * Refuses a variable that is unknown until apply wherever the plan needs its value. Such a variable may be in a
+ * service's {@code image} or in the value of an environment variable, which go to the swarm as they are. It may not be
+ * in a port, a volume or a variable's name.
+ */
 public record UnknownPlaces(UnknownMarks marks, Diagnostics diagnostics) {
 
-    /** The keys whose texts go to the swarm as they are. A path has no name of a service or other object. */
+    /**
+     * The keys whose values may be unknown. They are written without the name of the service or other object, as in
+     * {@code services.image}.
+     */
     private static final Pattern TEXTS = Pattern.compile("(secrets|configs)\\.content|services\\.("
             + "image|command|entrypoint|user|group_add|working_dir|hostname|dns|dns_search|dns_opt"
             + "|healthcheck\\.test|deploy\\.placement\\.constraints)");
@@ -31,6 +38,12 @@ public record UnknownPlaces(UnknownMarks marks, Diagnostics diagnostics) {
         }
     }
 
+    /**
+     * Checks a part of the model.
+     *
+     * @param key its place as the patterns name it, such as {@code services.ports}
+     * @param path its place as messages name it, such as {@code services.web.ports}
+     */
     private void check(YamlNode node, String key, String path) {
         if (TEXTS.matcher(key).matches()) {
             return;

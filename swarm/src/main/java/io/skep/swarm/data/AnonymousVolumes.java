@@ -28,16 +28,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** Finds the {@link ImageVolumes} of the services that mount a declared volume, and warns of them. */
+/**
+ * Warns if a service with a declared volume also writes to an anonymous volume, which is neither backed up nor moved.
+ * That happens when its image declares a {@code VOLUME} at a path where the service has no mount. See
+ * {@link ImageVolumes}.
+ */
 public final class AnonymousVolumes implements PlanCheck {
 
     /**
-     * What runs on a declared volume.
+     * The containers that mount a declared volume.
      *
-     * @param any whether any container other than the keeper mounts it
+     * @param any whether there is any, apart from the idle container that skep runs to protect the volume from pruning
+     * @param written the anonymous volumes in which those containers have files
      */
     public record Users(boolean any, List<Written> written) {
 
@@ -84,39 +88,52 @@ public final class AnonymousVolumes implements PlanCheck {
     @Override
     public Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
             throws InterruptedException {
-        SortedMap<String, Address> hosts = new TreeMap<>();
-        scope.desired()
-                .apply(Kinds.VOLUME)
-                .values()
-                .forEach(spec -> LocalVolumeSpec.ifLocal(spec)
-                        .ifPresent(volume -> hosts.put(volume.name(), volume.hostAddress())));
+        SortedMap<Address, Entries> desired = scope.desired().apply(Kinds.VOLUME);
         List<LocalVolumeSpec> used = Stream.concat(
-                        context.outputs(Kinds.VOLUME).keySet().stream(),
-                        scope.desired().apply(Kinds.VOLUME).keySet().stream())
+                        context.outputs(Kinds.VOLUME).keySet().stream(), desired.keySet().stream())
                 .distinct()
                 .flatMap(volume -> inUse(context.observed(volume)).stream())
                 .toList();
-        used.forEach(volume -> hosts.put(volume.name(), volume.hostAddress()));
-        if (hosts.isEmpty()) {
+        // The host that has a volume now wins over the one that the topology names.
+        SortedMap<String, Address> hostByVolume = new TreeMap<>();
+        for (Entries spec : desired.values()) {
+            LocalVolumeSpec.ifLocal(spec).ifPresent(volume -> hostByVolume.put(volume.name(), volume.hostAddress()));
+        }
+        used.forEach(volume -> hostByVolume.put(volume.name(), volume.hostAddress()));
+        if (hostByVolume.isEmpty()) {
             return Optional.empty();
         }
-        Map<Address, List<String>> uncovered = new ConcurrentSkipListMap<>();
-        FanOut.map(List.copyOf(scope.desired().apply(Kinds.SERVICE).entrySet()), scope.parallelism(), service -> {
-            List<String> paths = uncovered(context, ServiceSpec.of(service.getValue()), hosts);
-            return paths.isEmpty() || uncovered.put(service.getKey(), paths) == null;
-        });
-        List<Written> written = FanOut.map(
-                        used, scope.parallelism(), volume -> written(context, volume.hostAddress(), volume.name()))
-                .stream()
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        Map<Address, List<String>> uncovered = uncoveredByService(context, scope, hostByVolume);
+        List<List<Written>> writtenByVolume =
+                FanOut.map(used, scope.parallelism(), volume -> written(context, volume.hostAddress(), volume.name()));
+        List<Written> written =
+                writtenByVolume.stream().flatMap(List::stream).distinct().toList();
         return uncovered.isEmpty() && written.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ImageVolumes(uncovered, written));
     }
 
-    /** An image that neither the volume's host nor a manager has yet is left to the apply. */
+    private static Map<Address, List<String>> uncoveredByService(
+            ReadContext context, SurveyScope scope, Map<String, Address> hostByVolume) throws InterruptedException {
+        List<Map.Entry<Address, Entries>> services =
+                List.copyOf(scope.desired().apply(Kinds.SERVICE).entrySet());
+        List<List<String>> paths = FanOut.map(
+                services,
+                scope.parallelism(),
+                service -> uncovered(context, ServiceSpec.of(service.getValue()), hostByVolume));
+        Map<Address, List<String>> byService = new TreeMap<>();
+        for (int index = 0; index < services.size(); index++) {
+            if (!paths.get(index).isEmpty()) {
+                byService.put(services.get(index).getKey(), paths.get(index));
+            }
+        }
+        return byService;
+    }
+
+    /**
+     * Returns the {@code VOLUME} paths of a service's image that no mount covers. It inspects the image on the volume's
+     * host, or else on a manager. If neither has the image yet, the apply makes this check.
+     */
     private static List<String> uncovered(ReadContext context, ServiceSpec service, Map<String, Address> hosts)
             throws InterruptedException {
         Optional<Address> host = LocalVolumeSpec.declaredIn(service).stream()
@@ -130,10 +147,10 @@ public final class AnonymousVolumes implements PlanCheck {
                     ? ImageVolumes.read(HostEngines.reader(context, host.get()), service)
                     : Optional.empty();
             Optional<Managers.SearchResult.Reached> manager = Managers.remembered(context);
-            return (paths.isEmpty() && manager.isPresent()
-                            ? ImageVolumes.read(manager.get().engine(), service)
-                            : paths)
-                    .orElse(List.of());
+            if (paths.isEmpty() && manager.isPresent()) {
+                paths = ImageVolumes.read(manager.get().engine(), service);
+            }
+            return paths.orElse(List.of());
         } catch (RemoteException e) {
             context.progress("warning: the volumes that an image declares were not checked: " + ErrorText.of(e));
             return List.of();

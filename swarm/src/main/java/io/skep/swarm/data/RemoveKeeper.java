@@ -6,7 +6,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes the container that keeps the engine from removing a volume. The data stays. */
+/**
+ * Removes a volume's keeper: the idle container that mounts the volume, so that {@code docker volume prune} leaves it
+ * alone. The data stays.
+ */
 public record RemoveKeeper(Address address, Address host, String name) implements Step.Harmless {
 
     @Override

@@ -20,31 +20,35 @@ final class RestoreDiagnostics {
 
     private RestoreDiagnostics() {}
 
+    /**
+     * Returns a warning if a volume that no host has any more is restored from a snapshot, and an error if it cannot
+     * be.
+     */
     static Diagnostic ofLostVolume(PlanContext context, Address volume) {
         VolumeSurvey survey = VolumeSurvey.of(context);
         String loss = "No host has the data of " + context.describe(volume) + " any more";
-        boolean hasBackups = context.spec(volume.as(Kinds.BACKUP)).isPresent();
-        if (!hasBackups
-                || (survey.snapshots().containsKey(volume)
-                        && survey.newestSnapshot(volume).isEmpty())) {
-            List<Snapshot> snapshots = survey.ownSnapshots(volume);
-            return Diagnostic.error(
-                            "Volume is lost",
-                            loss
-                                    + (hasBackups
-                                            ? ", and its repository has no good snapshot of it."
-                                            : ", and it has no backup block.")
-                                    + Snapshot.describePassedOver(snapshots))
-                    .with(
-                            NextStep.manual("Unless the host can be brought back, start with an empty volume."
-                                    + (snapshots.isEmpty()
-                                            ? ""
-                                            : " `skep volume restore` with -snapshot can then fill it.")),
-                            NextStep.skep("apply", "-replace=" + volume));
+        if (context.spec(volume.as(Kinds.BACKUP)).isEmpty()) {
+            return lostForGood(loss + ", and it has no backup block.", volume, survey);
+        }
+        boolean wasRepositoryRead = survey.snapshots().containsKey(volume);
+        if (wasRepositoryRead && survey.newestSnapshot(volume).isEmpty()) {
+            return lostForGood(loss + ", and its repository has no good snapshot of it.", volume, survey);
         }
         return restore(VolumeWarnings.LOST_VOLUME_RESTORED, context, volume, loss, " Later writes are lost.");
     }
 
+    private static Diagnostic lostForGood(String detail, Address volume, VolumeSurvey survey) {
+        List<Snapshot> snapshots = survey.ownSnapshots(volume);
+        String advice = "Unless the host can be brought back, start with an empty volume."
+                + (snapshots.isEmpty() ? "" : " `skep volume restore` with -snapshot can then fill it.");
+        return Diagnostic.error("Volume is lost", detail + Snapshot.describePassedOver(snapshots))
+                .with(NextStep.manual(advice), NextStep.skep("apply", "-replace=" + volume));
+    }
+
+    /**
+     * Says whether a new volume gets the snapshots of an earlier volume of the same name. Returns empty if there are
+     * none.
+     */
     static Optional<Diagnostic> ofNewVolume(PlanContext context, Address volume, String name) {
         String found =
                 context.describe(volume) + " is new, but its repository has snapshots of an earlier volume " + name;
@@ -62,16 +66,18 @@ final class RestoreDiagnostics {
             return Optional.of(restore(VolumeWarnings.NEW_VOLUME_RESTORED, context, volume, found, ""));
         }
         VolumeSurvey survey = VolumeSurvey.of(context);
+        if (!survey.hasSnapshots(volume)) {
+            return Optional.empty();
+        }
         String others = survey.newestSnapshot(volume).isPresent() ? "" : " None of them is good.";
         return Optional.of(VolumeWarnings.SNAPSHOTS_NOT_RESTORED
-                        .about(
-                                volume,
-                                found + "." + others
-                                        + Snapshot.describePassedOver(survey.ownSnapshots(volume))
-                                        + " skep keeps them, but the first backup of the new volume becomes the newest.")
-                        .withHint("To use one, run `skep volume snapshots " + name
-                                + "` after this apply, and restore it with -snapshot."))
-                .filter(_ -> survey.hasSnapshots(volume));
+                .about(
+                        volume,
+                        found + "." + others
+                                + Snapshot.describePassedOver(survey.ownSnapshots(volume))
+                                + " skep keeps them, but the first backup of the new volume becomes the newest.")
+                .withHint("To use one, run `skep volume snapshots " + name
+                        + "` after this apply, and restore it with -snapshot."));
     }
 
     private static Diagnostic restore(

@@ -115,10 +115,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                     .distinct()
                     .toList());
             long generation = gate.nextGeneration();
-            long series = stored.generation() == 0 && present.generation() == 0
-                    ? Snapshot.firstSeries(generation, snapshots)
-                    : Snapshot.nextSeries(
-                            present.generation() > 0 ? present.number("series") : stored.series(), snapshots);
+            long series = newSeries(generation, stored, present, snapshots);
             copy.run(context, "commit", generation, continues ? restored.series() : series);
         } catch (RemoteException | InterruptedException failure) {
             if (location.isActive()) {
@@ -144,6 +141,19 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                             failure.output())
                     .advising(steps);
         }
+    }
+
+    /**
+     * Returns the series of snapshots that the restored data begins, which follows the volume's present one if it has
+     * any.
+     */
+    private static long newSeries(
+            long generation, VolumeOutputs stored, VolumeCopy.Answer present, List<Snapshot> snapshots) {
+        if (stored.generation() == 0 && present.generation() == 0) {
+            return Snapshot.firstSeries(generation, snapshots);
+        }
+        long current = present.generation() > 0 ? present.number("series") : stored.series();
+        return Snapshot.nextSeries(current, snapshots);
     }
 
     private List<String> unawaited() {

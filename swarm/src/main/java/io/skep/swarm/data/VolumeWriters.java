@@ -18,7 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns if two tasks of a service can write to one declared volume at once, which corrupts a database, or if its backups may not match. */
+/**
+ * Warns of three ways in which a service can endanger the data in its declared volumes:
+ *
+ * <ul>
+ *   <li>With the order {@code start-first}, the old and the new task write to a volume at once.
+ *   <li>Several replicas write to a volume at once.
+ *   <li>The service writes to several volumes, whose snapshots are taken at different moments.
+ * </ul>
+ */
 public final class VolumeWriters implements PlanCheck {
 
     /** Returns whether an update or a rollback starts a task while the one that it replaces can write to a declared volume. */
@@ -85,23 +93,24 @@ public final class VolumeWriters implements PlanCheck {
     private static Optional<Diagnostic> warnOfSeparateBackups(
             PlanContext context, Address address, ServiceSpec service) {
         List<Address> backups = context.desiredAddresses(Kinds.BACKUP).stream()
-                .filter(backup -> written(service)
-                        .contains(BackupSpec.of(context.spec(backup).orElse(Entries.NONE))
-                                .volume()))
+                .filter(backup -> written(service).contains(volumeOf(context, backup)))
                 .toList();
-        if (backups.size() < 2
-                || Stream.concat(Stream.of(address), backups.stream())
-                        .allMatch(each -> context.change(each) instanceof Change.NoOp)) {
+        boolean isUnchanged = Stream.concat(Stream.of(address), backups.stream())
+                .allMatch(each -> context.change(each) instanceof Change.NoOp);
+        if (backups.size() < 2 || isUnchanged) {
             return Optional.empty();
         }
         return Optional.of(VolumeWarnings.SEPARATE_BACKUPS
                 .about(
                         withVolumes(context, address, service),
                         context.describe(address) + " writes to the volumes of "
-                                + Wording.list(
-                                        backups.stream().map(Address::toString).toList(), 5)
+                                + Wording.list(backups, 5)
                                 + ". Their snapshots are taken at different moments, so files that belong together may not match after a restore.")
                 .withHint("Keep a database and its write-ahead log in one volume, or back up a dump."));
+    }
+
+    private static String volumeOf(PlanContext context, Address backup) {
+        return BackupSpec.of(context.spec(backup).orElse(Entries.NONE)).volume();
     }
 
     /** Returns a service and the declared volumes that it writes to. */

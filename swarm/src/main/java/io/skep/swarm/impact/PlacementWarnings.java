@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns before a plan parts a service from its data or leaves its tasks without a node, and gives the plan the {@link
- * SwarmImpact} that these warnings come from.
+ * Warns if a plan may separate a service from its local data, or leave its tasks without a node. It also records the
+ * plan's impact on services and hosts, as {@link SwarmImpact} and {@link HostImpact}.
  */
 public final class PlacementWarnings implements PlanCheck {
     private static final int MAX_NAMES = 5;
@@ -56,14 +56,12 @@ public final class PlacementWarnings implements PlanCheck {
             throws InterruptedException {
         Map<Address, HostImpact> foreseen = HostImpact.fromStored(forecasts, effects).stream()
                 .collect(Collectors.toMap(HostImpact::host, impact -> impact));
-        return new HostSurvey(context, changes, effects)
-                .read(parallelism).stream()
-                        .flatMap(
-                                now -> now
-                                        .lossesBeyond(
-                                                foreseen.getOrDefault(now.host(), HostImpact.untouched(now.host())))
-                                        .stream())
-                        .toList();
+        List<String> losses = new ArrayList<>();
+        for (HostImpact now : new HostSurvey(context, changes, effects).read(parallelism)) {
+            HostImpact planned = foreseen.getOrDefault(now.host(), HostImpact.untouched(now.host()));
+            losses.addAll(now.lossesBeyond(planned));
+        }
+        return losses;
     }
 
     @Override
@@ -125,7 +123,10 @@ public final class PlacementWarnings implements PlanCheck {
                         + (volumes.isEmpty() ? "" : " Copy its data first."));
     }
 
-    /** An engine restores such a bridge when it starts, and then refuses to create it for the next task. */
+    /**
+     * Warns of the swarm's networks with the {@code bridge} driver. After a restart, an engine restores such a bridge,
+     * and then refuses to create it again for the next task.
+     */
     private static Optional<Diagnostic> bridgeWarning(PlanContext context) {
         List<Address> bridges = context.addresses(Kinds.NETWORK).stream()
                 .filter(network -> !NetworkType.isPredefined(network)
@@ -146,17 +147,15 @@ public final class PlacementWarnings implements PlanCheck {
     private static Optional<Diagnostic> dataWarning(ServiceForecast forecast, ServiceImpact impact, String service) {
         LocalVolumes volumes = new LocalVolumes(impact.volumes());
         if (!impact.destroyedHosts().isEmpty()) {
+            List<Address> subjects = Stream.concat(Stream.of(impact.service()), impact.destroyedHosts().stream())
+                    .toList();
+            List<String> hosts =
+                    impact.destroyedHosts().stream().map(Address::label).toList();
             return Optional.of(ServiceWarnings.LOCAL_DATA_LOST
                     .about(
-                            Stream.concat(Stream.of(impact.service()), impact.destroyedHosts().stream())
-                                    .toList(),
-                            "This plan removes or replaces "
-                                    + Wording.list(
-                                            impact.destroyedHosts().stream()
-                                                    .map(Address::label)
-                                                    .toList(),
-                                            MAX_NAMES)
-                                    + ". " + service + " uses " + volumes + ", and loses whatever it has stored there.")
+                            subjects,
+                            "This plan removes or replaces " + Wording.list(hosts, MAX_NAMES) + ". " + service
+                                    + " uses " + volumes + ", and loses whatever it has stored there.")
                     .withHint("Back up that data before you apply."));
         } else if (impact.stranded().isEmpty()) {
             return Optional.empty();

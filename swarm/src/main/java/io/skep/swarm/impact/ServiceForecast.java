@@ -10,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.ServiceUpdate;
+import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -17,6 +18,7 @@ import io.skep.swarm.volume.ImageVolumes;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.VolumeSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
  *
  * <p>Tasks can move before a saved plan is applied, so the service counts as having tasks and data on every node that
  * its placement allows, and on any other node where a task was found.
+ *
+ * <p>For example, a service with a local volume may run on w1 and w2, and the plan drains w1. Its task may then move to
+ * w2, so the forecast lists the volume as left behind, even if the task happens to be on w2 today.
  */
 final class ServiceForecast {
     private final PlannedSwarm swarm;
@@ -36,8 +41,8 @@ final class ServiceForecast {
     private final Optional<Set<String>> taskNodes;
     private final ServiceSpec before;
     private final ServiceSpec after;
-    private final Placement former;
-    private final Placement next;
+    private final Placement placementBefore;
+    private final Placement placementAfter;
 
     /** The nodes that may hold the service's data. */
     private final List<PlannedNode> holders;
@@ -53,26 +58,29 @@ final class ServiceForecast {
         this.taskNodes = taskNodes.map(Set::copyOf);
         this.before = ServiceSpec.of(update.before().orElse(Entries.NONE));
         this.after = ServiceSpec.of(update.after().orElse(Entries.NONE));
-        this.former = swarm.placementOf(before);
-        this.next = update.deploys() ? swarm.placementOf(after) : former;
+        this.placementBefore = swarm.placementOf(before);
+        this.placementAfter = update.deploys() ? swarm.placementOf(after) : placementBefore;
         // A task stays on its node if only the platforms or the limit per node change, so those rule out no node.
-        Placement lasting = new Placement(former.constraints(), List.of(), 0, former.claim());
+        Placement lasting = new Placement(placementBefore.constraints(), List.of(), 0, placementBefore.claim());
         this.holders = update.before().isEmpty()
                 ? List.of()
                 : swarm.nodes().stream()
-                        .filter(node -> hasTask(node)
-                                || node.before()
-                                        .filter(state -> lasting.capacityOf(state) > 0)
-                                        .isPresent())
+                        .filter(node -> hasTask(node) || isAllowedBy(lasting, node))
                         .toList();
         boolean runs = before.hasLastingTasks();
         this.hosts = holders.stream()
-                .filter(node -> hasTask(node)
-                        || (runs
-                                && node.before()
-                                        .filter(state -> state.mayBe("active") || state.mayBe("pause"))
-                                        .isPresent()))
+                .filter(node -> hasTask(node) || (runs && mayKeepTasks(node)))
                 .toList();
+    }
+
+    private static boolean isAllowedBy(Placement placement, PlannedNode node) {
+        return node.before().filter(state -> placement.capacityOf(state) > 0).isPresent();
+    }
+
+    private static boolean mayKeepTasks(PlannedNode node) {
+        return node.before()
+                .filter(state -> state.mayBe("active") || state.mayBe("pause"))
+                .isPresent();
     }
 
     private boolean hasTask(PlannedNode node) {
@@ -82,7 +90,7 @@ final class ServiceForecast {
     ServiceImpact impact() {
         List<TaskStop> effects = effects();
         List<String> mounted = LocalVolumes.of(before).names().stream()
-                .filter(name -> !isFollowed(name))
+                .filter(name -> !staysWithDeclaredVolume(name))
                 .toList();
         SharedMounts shares =
                 mounted.isEmpty() ? new SharedMounts(swarm.context(), List.of()) : SharedMounts.of(swarm.context());
@@ -96,25 +104,24 @@ final class ServiceForecast {
         if (isMovedToAnotherNetwork() && attributes.stream().noneMatch(name -> name.startsWith("network"))) {
             attributes.add("networks");
         }
+        List<String> atRisk = mounted.stream()
+                .filter(name -> volumes.names().contains(name)
+                        || shares.lostServers(name).findAny().isPresent())
+                .toList();
+        Set<String> stranded = new LinkedHashSet<>(mayLeaveData(effects) ? volumes.names() : List.of());
+        stranded.addAll(unmounted().names());
+        stranded.addAll(anonymous(effects));
+        List<Address> destroyedHosts = Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
+                .distinct()
+                .toList();
         return new ServiceImpact(
                 update.address(),
                 managed,
                 effects,
                 attributes,
-                mounted.stream()
-                        .filter(name -> volumes.names().contains(name)
-                                || shares.lostServers(name).findAny().isPresent())
-                        .toList(),
-                Stream.of(
-                                mayLeaveData(effects) ? volumes.names() : List.<String>of(),
-                                unmounted().names(),
-                                anonymous(effects))
-                        .flatMap(List::stream)
-                        .distinct()
-                        .toList(),
-                Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
-                        .distinct()
-                        .toList(),
+                atRisk,
+                List.copyOf(stranded),
+                destroyedHosts,
                 isUnplaceable(effects));
     }
 
@@ -170,13 +177,15 @@ final class ServiceForecast {
      */
     List<PlannedNode> evicting() {
         return hosts.stream()
-                .filter(node -> node.mayStopSatisfying(former) || node.mayStopSatisfying(next) || isStrayOn(node))
+                .filter(node -> node.mayStopSatisfying(placementBefore)
+                        || node.mayStopSatisfying(placementAfter)
+                        || isStrayOn(node))
                 .toList();
     }
 
     /** A task on a node that already breaks its constraints stays there only until the node is updated or activated. */
     private boolean isStrayOn(PlannedNode node) {
-        return node.before().filter(former::satisfiesConstraints).isEmpty()
+        return node.before().filter(placementBefore::satisfiesConstraints).isEmpty()
                 && !(swarm.context().change(node.address()) instanceof Change.NoOp
                         && swarm.context().change(node.address().engine()) instanceof Change.NoOp);
     }
@@ -199,12 +208,16 @@ final class ServiceForecast {
     boolean isPinnedToReleasedServer() {
         return Placement.of(after).constraints().stream()
                 .filter(constraint -> constraint.mustEqual() && constraint.isAboutHostname())
-                .anyMatch(pin -> releasedHolders().stream()
-                                .flatMap(node -> node.before().stream())
-                                .anyMatch(pin::mustMatch)
-                        && swarm.nodes().stream()
-                                .flatMap(node -> node.after().stream())
-                                .noneMatch(pin::mustMatch));
+                .anyMatch(this::matchesOnlyReleasedServer);
+    }
+
+    private boolean matchesOnlyReleasedServer(Constraint pin) {
+        boolean matchesReleased = releasedHolders().stream()
+                .flatMap(node -> node.before().stream())
+                .anyMatch(pin::mustMatch);
+        boolean matchesRemaining =
+                swarm.nodes().stream().flatMap(node -> node.after().stream()).anyMatch(pin::mustMatch);
+        return matchesReleased && !matchesRemaining;
     }
 
     /** Returns the warning for a service of the topology whose constraints no node meets, even if the plan leaves it as it is. */
@@ -231,19 +244,22 @@ final class ServiceForecast {
                 .anyMatch(network -> interruptsUsersOf(network.withoutDeposedSuffix()));
     }
 
-    /** Returns whether the tasks use the copy of a volume that skep has in hand, although they lack its constraint so far. */
-    private boolean isFollowed(String name) {
+    /**
+     * Returns whether the plan ties the service to a declared volume on the very node where its tasks already run. Its
+     * data is then safe.
+     */
+    private boolean staysWithDeclaredVolume(String name) {
+        if (!after.constraints().contains(LocalVolumeSpec.constraint(name))) {
+            return false;
+        }
         PlanContext context = swarm.context();
-        return after.constraints().contains(LocalVolumeSpec.constraint(name))
-                && context.addresses(Kinds.VOLUME).stream()
-                        .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
-                        .anyMatch(volume -> volume.name().equals(name)
-                                && volume.status() == LocalVolumeSpec.Status.ACTIVE
-                                && holders.stream()
-                                        .filter(this::hasTask)
-                                        .map(PlannedNode::address)
-                                        .toList()
-                                        .equals(List.of(volume.hostAddress().node())));
+        List<Address> nodesWithTasks =
+                holders.stream().filter(this::hasTask).map(PlannedNode::address).toList();
+        return context.addresses(Kinds.VOLUME).stream()
+                .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
+                .filter(volume -> volume.name().equals(name) && volume.status() == LocalVolumeSpec.Status.ACTIVE)
+                .anyMatch(volume ->
+                        nodesWithTasks.equals(List.of(volume.hostAddress().node())));
     }
 
     private boolean isPausedForVolume() {
@@ -303,9 +319,9 @@ final class ServiceForecast {
         if (!releasedHolders().isEmpty()) {
             return true;
         }
-        List<PlannedNode> receivers = receivers(next);
+        List<PlannedNode> receivers = receivers(placementAfter);
         if (isResumed(receivers)) {
-            return holders.isEmpty() ? swarm.nodes().size() > 1 : differ(holders, receivers);
+            return holders.isEmpty() ? swarm.nodes().size() > 1 : canMove(holders, receivers);
         }
         if (before.mode().isGlobal() && after.mode().isGlobal()) {
             // The tasks of a global service never move, but one may end while another starts on a further node.
@@ -313,9 +329,9 @@ final class ServiceForecast {
         }
         List<PlannedNode> displacing =
                 Stream.concat(interrupted().stream(), evicting().stream()).toList();
-        return differ(displacing, receivers)
-                || differ(displacing, receivers(former))
-                || differ(replacedOn(effects), receivers)
+        return canMove(displacing, receivers)
+                || canMove(displacing, receivers(placementBefore))
+                || canMove(replacedOn(effects), receivers)
                 || (effects.contains(TaskStop.SCALE_DOWN) && after.hasLastingTasks() && hosts.size() > 1);
     }
 
@@ -325,18 +341,20 @@ final class ServiceForecast {
         return idle
                 && after.hasLastingTasks()
                 && !receivers.isEmpty()
-                && (update.deploys()
-                        || receivers.stream()
-                                .anyMatch(node -> node.before()
-                                        .filter(state -> state.mayBe("active") && former.capacityOf(state) > 0)
-                                        .isEmpty()));
+                && (update.deploys() || !receivers.stream().allMatch(this::couldTakeTasksBefore));
+    }
+
+    private boolean couldTakeTasksBefore(PlannedNode node) {
+        return node.before()
+                .filter(state -> state.mayBe("active") && placementBefore.capacityOf(state) > 0)
+                .isPresent();
     }
 
     private boolean mayEndForGood(PlannedNode node) {
         return node.after()
-                        .filter(state -> !state.mayBe("drain") && next.satisfiesConstraints(state))
+                        .filter(state -> !state.mayBe("drain") && placementAfter.satisfiesConstraints(state))
                         .isEmpty()
-                || node.mayStopSatisfying(next);
+                || node.mayStopSatisfying(placementAfter);
     }
 
     /**
@@ -345,7 +363,8 @@ final class ServiceForecast {
      */
     private List<PlannedNode> replacedOn(List<TaskStop> effects) {
         List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
-        List<PlannedNode> running = before.mode().isJob() ? holders : found.isEmpty() ? hosts : found;
+        List<PlannedNode> foundOrPossible = found.isEmpty() ? hosts : found;
+        List<PlannedNode> running = before.mode().isJob() ? holders : foundOrPossible;
         if (effects.contains(TaskStop.RESTART) || effects.contains(TaskStop.REPLACE)) {
             return running;
         }
@@ -363,7 +382,7 @@ final class ServiceForecast {
     }
 
     /** Returns whether a task can leave one of the first nodes for another one among the second. */
-    private static boolean differ(List<PlannedNode> from, List<PlannedNode> to) {
+    private static boolean canMove(List<PlannedNode> from, List<PlannedNode> to) {
         return from.stream()
                 .anyMatch(origin ->
                         to.stream().anyMatch(target -> !target.address().equals(origin.address())));
@@ -380,7 +399,7 @@ final class ServiceForecast {
         if (isPinnedToReleasedServer()) {
             return true;
         }
-        long capacity = swarm.capacities(update.deploys() ? swarm.expectedPlacementOf(after) : next).stream()
+        long capacity = swarm.capacities(update.deploys() ? swarm.expectedPlacementOf(after) : placementAfter).stream()
                 .mapToLong(Long::longValue)
                 .sum();
         if (!effects.contains(TaskStop.RESTART) && !effects.contains(TaskStop.REPLACE)) {
@@ -389,7 +408,7 @@ final class ServiceForecast {
                     .filter(node -> !swarm.isInterrupted(node))
                     .flatMap(node -> node.after().stream())
                     .filter(state -> state.mayBe("pause"))
-                    .mapToLong(next::capacityOf)
+                    .mapToLong(placementAfter::capacityOf)
                     .sum();
         }
         return after.mode().isGlobal()

@@ -24,9 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects a plan that removes or rotates a secret or config, but leaves out a service that uses it, as {@code -target}
- * can. The swarm would refuse the removal. For the same reason, it warns of the unmanaged services that use one. That is no
- * error, because the topology's own services do get a rotated secret.
+ * Reports a secret or config that the plan removes or rotates while a service still uses it. The swarm would refuse the
+ * removal.
+ *
+ * <p>It is an error if the service is in the topology but left out of the plan, as {@code -target} can do. It is a
+ * warning if skep does not manage the service, because the topology's own services still get the rotated secret.
  */
 public final class ContentInUse implements PlanCheck {
     private static final int MAX_NAMES = 5;

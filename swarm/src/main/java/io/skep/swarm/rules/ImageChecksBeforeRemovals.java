@@ -11,9 +11,13 @@ import io.skep.swarm.service.RemoveService;
 import java.util.List;
 
 /**
- * Checks the new images of all replaced services before any of them is removed. A service that fails its check stays, and holds
- * on to a network that is being replaced, so another service of that network could not be created again. The checks wait
- * for the nodes that join, which may be the only ones that can run an image.
+ * Checks the new images of all replaced services before any of those services is removed.
+ *
+ * <p>For example, a network is replaced together with its services a and b. If a were removed first and b's check then
+ * failed, b would stay and keep the old network in use. So the network could not be replaced, and a could not be
+ * created again.
+ *
+ * <p>The checks wait for the nodes that join, which may be the only ones that can run an image.
  */
 public final class ImageChecksBeforeRemovals implements OrderRule {
 

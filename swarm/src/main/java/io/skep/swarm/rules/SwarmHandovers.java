@@ -65,6 +65,7 @@ public final class SwarmHandovers implements OrderRule {
         return claims;
     }
 
+    /** Removes a network before the plan creates any network that overlaps its subnets. */
     private static void releaseSubnets(StepGraph graph, PlanContext context, Change.Delete removal) {
         List<Cidr> released = PlannedSubnets.in(removal.before());
         for (Address network : context.desiredAddresses(Kinds.NETWORK)) {

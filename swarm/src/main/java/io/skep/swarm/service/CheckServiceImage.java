@@ -26,22 +26,19 @@ public record CheckServiceImage(Address address, Entries spec) implements Object
     /** Returns the check for a new image that the plan has not resolved. */
     static Optional<Step> before(Change.Replace replace) {
         ServiceSpec after = ServiceSpec.of(replace.after());
+        Optional<ImageName> image = after.plainImage().map(ImageName::new);
+        boolean hasUnknownSettings =
+                after.resolveImage().isUnknown() || after.registryAuth().isUnknown();
+        if (image.isEmpty() || image.get().isBuilt() || hasUnknownSettings) {
+            return Optional.empty();
+        }
+        String formerImage = ServiceSpec.of(replace.before()).image().known().orElse("");
+        if (!after.resolveImage().get().shouldResolveOnApply(image.get(), formerImage)) {
+            return Optional.empty();
+        }
         TreeMap<String, Value> known = new TreeMap<>(replace.after().entries());
         known.values().removeIf(OpaqueValues::containsUnknown);
-        return after.plainImage()
-                .map(ImageName::new)
-                .filter(image -> !image.isBuilt()
-                        && !after.resolveImage().isUnknown()
-                        && !after.registryAuth().isUnknown()
-                        && after.resolveImage()
-                                .get()
-                                .shouldResolveOnApply(
-                                        image,
-                                        ServiceSpec.of(replace.before())
-                                                .image()
-                                                .known()
-                                                .orElse("")))
-                .map(_ -> new CheckServiceImage(replace.address(), new Entries(known)));
+        return Optional.of(new CheckServiceImage(replace.address(), new Entries(known)));
     }
 
     @Override

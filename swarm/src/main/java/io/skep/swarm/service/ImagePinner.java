@@ -31,11 +31,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Resolves a service's image to a digest during planning, so that the plan names the exact image. Also checks that the
- * eligible nodes can run the image. If no manager is available yet, the image is resolved during apply instead.
- * The same holds while {@code resolve_image} or {@code registry_auth} is unknown, or an archive that may contain the image has
- * yet to be built. No registry is asked about an image
- * that skep builds or preloads, and a service whose image name is unchanged keeps its digest.
+ * Resolves a service's image to a digest during planning, so that the plan names the exact image. It also checks that
+ * the eligible nodes can run the image.
+ *
+ * <ul>
+ *   <li>A service whose image name is unchanged keeps its digest, unless {@code resolve_image} is {@code always}.
+ *   <li>No registry is asked about an image that skep builds or preloads.
+ *   <li>The apply resolves the image instead if no manager exists yet, if {@code resolve_image} or
+ *       {@code registry_auth} is unknown, or if an archive that may contain the image has yet to be built.
+ * </ul>
  */
 record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
@@ -62,7 +66,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         if (policy == ImagePolicy.NEVER || imported || mayBePreloaded) {
             return PinnedSpec.NONE;
         }
-        // A registry that gives no answer has not moved the tag.
+        // If the registry does not answer, the service keeps its digest.
         PinnedSpec resolved = resolve(image, observed);
         return new PinnedSpec(kept.overrides().overlaidWith(resolved.overrides()), resolved.diagnostics());
     }

@@ -131,12 +131,19 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     public List<Resource> resources(EvaluatedBlock block) {
 
         Value environment = block.body().get("environment");
-        if (!(environment instanceof Value.Secret(Entries plain, var _))
-                || loadsWith(block, environment)
-                || !loadsWith(block, plain)) {
-            return loadChecked(block);
+        if (environment instanceof Value.Secret(Entries plain, var _)
+                && !loadsWith(block, environment)
+                && loadsWith(block, plain)) {
+            return loadPartlyInClear(block, environment, plain);
         }
-        // A map that is sensitive as a whole may well have a port or a name beside its passwords.
+        return loadChecked(block);
+    }
+
+    /**
+     * Loads a stack whose {@code environment} is sensitive as a whole, but has variables that skep must interpret, such
+     * as a port. Those variables are used in clear, with a warning, and the others stay sensitive.
+     */
+    private static List<Resource> loadPartlyInClear(EvaluatedBlock block, Value environment, Entries plain) {
         TreeMap<String, Value> variables = new TreeMap<>(plain.entries());
         variables.replaceAll((name, value) -> {
             Value secret = OpaqueValues.entry(environment, name);
@@ -221,21 +228,32 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
         return new StackParts(stack.model(), stack.names(), resources).bySection();
     }
 
-    /** Goes by the object's label, which has the stack's name in Docker. */
+    /**
+     * Returns the instance of a stack block that a resource belongs to, by the label with its stack's name in Docker.
+     */
     @Override
     public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
-        return RenamedStacks.namespaceOf(spec).flatMap(namespace -> {
-            if (!(block.name() instanceof Value.Nothing)) {
-                return Optional.of(block.address())
-                        .filter(_ -> Values.revealed(block.name()) instanceof Value.Text(String name)
-                                && namespace.matches(Pattern.quote(name).replace("*", "\\E.*\\Q")));
-            }
-            Address stack = block.address().block().withModule(resource.module());
-            String prefix = ObjectNames.dockerName(stack) + "-";
-            return namespace.startsWith(prefix)
-                    ? Optional.of(stack.instance(namespace.substring(prefix.length())))
-                    : Optional.of(stack).filter(_ -> prefix.equals(namespace + "-"));
-        });
+        return RenamedStacks.namespaceOf(spec)
+                .flatMap(namespace -> block.name() instanceof Value.Nothing
+                        ? instanceByLabel(block, resource, namespace)
+                        : instanceByName(block, namespace));
+    }
+
+    /** Without a {@code name}, a stack is called {@code shop}, and an instance of it {@code shop-KEY}. */
+    private static Optional<Address> instanceByLabel(DeclaredBlock block, Address resource, String namespace) {
+        Address stack = block.address().block().withModule(resource.module());
+        String name = ObjectNames.dockerName(stack);
+        if (namespace.startsWith(name + "-")) {
+            return Optional.of(stack.instance(namespace.substring(name.length() + 1)));
+        }
+        return namespace.equals(name) ? Optional.of(stack) : Optional.empty();
+    }
+
+    /** A {@code *} in the block's name matches any text. */
+    private static Optional<Address> instanceByName(DeclaredBlock block, String namespace) {
+        boolean matches = Values.revealed(block.name()) instanceof Value.Text(String name)
+                && namespace.matches(Pattern.quote(name).replace("*", "\\E.*\\Q"));
+        return matches ? Optional.of(block.address()) : Optional.empty();
     }
 
     /** Secrets, configs and images are replaced whenever their content changes. */

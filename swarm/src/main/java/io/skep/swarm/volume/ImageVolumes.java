@@ -41,14 +41,15 @@ public record ImageVolumes(Map<Address, List<String>> uncovered, List<Written> w
         List<String> targets = service.mounts().stream()
                 .map(mount -> clean(mount.target().known().orElse("")))
                 .toList();
-        return !image.isWellFormed()
-                ? Optional.empty()
-                : ImageView.find(engine, image)
-                        .map(found -> found.volumes().stream()
-                                .map(ImageVolumes::clean)
-                                .filter(path -> !targets.contains(path))
-                                .sorted()
-                                .toList());
+        if (!image.isWellFormed()) {
+            return Optional.empty();
+        }
+        return ImageView.find(engine, image)
+                .map(found -> found.volumes().stream()
+                        .map(ImageVolumes::clean)
+                        .filter(path -> !targets.contains(path))
+                        .sorted()
+                        .toList());
     }
 
     private static String clean(String path) {

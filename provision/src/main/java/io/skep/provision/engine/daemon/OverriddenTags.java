@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tags that several of an engine's archives give to different images. The last one to be loaded keeps the tag. */
+/**
+ * Finds the tags that several of an engine's archives give to different images. If {@code old.tar} and {@code new.tar}
+ * both have {@code app:1}, the archive that is loaded last keeps the tag. The other archive must then still count as
+ * loaded.
+ */
 public record OverriddenTags(List<Conflict> conflicts) {
 
     /** The image that {@code archive} has under a tag gives way to that of {@code winner}. */
@@ -61,7 +65,9 @@ public record OverriddenTags(List<Conflict> conflicts) {
                 .collect(Collectors.toSet());
     }
 
-    /** The texts name no host, so that a plan has each warning once. */
+    /**
+     * Returns a warning for each conflict. The texts name no host, so that the warnings of all engines merge into one.
+     */
     public List<Diagnostic> warnings(Address engine) {
         return conflicts.stream()
                 .map(conflict -> EngineWarnings.ARCHIVE_TAG_CONFLICT

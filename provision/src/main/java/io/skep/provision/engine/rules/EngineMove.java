@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The version that an engine runs, and the one that it will run after a plan. Each is empty if it is not known.
+ * How a plan changes the version of one engine. An unknown version is an empty string.
  *
- * @param after a version or a constraint
+ * @param before the version that runs now
+ * @param after the version or the version constraint after the plan
  * @param installs whether the plan installs an engine
  * @param inSwarm whether the host is a swarm node before or after the plan
  * @param joins whether the plan adds the host to the swarm
@@ -79,6 +80,10 @@ record EngineMove(
         return spec.comesFrom(EngineSource.DOCKER) || spec.comesFrom(EngineSource.SCRIPT);
     }
 
+    /**
+     * Returns the version in the name of the engine's archive if that satisfies {@code version}, and otherwise
+     * {@code version} itself.
+     */
     private static Optional<String> requestedVersion(EngineSpec spec) {
         Optional<String> archive =
                 spec.archive().file().known().or(spec.archive().url()::known).or(spec.bundled()::archive);

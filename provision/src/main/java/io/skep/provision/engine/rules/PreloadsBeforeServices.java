@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Loads new archives on the swarm's nodes before a service whose image they may contain is created or updated. A service depends only
- * on the managers' engines, so it could otherwise start an old build, or ask a registry about an image whose archive is still being built. A
- * node that joins needs no rule, because services wait for it anyway.
+ * Loads new image archives on the swarm's nodes before it creates or updates a service whose image they may contain.
+ *
+ * <p>For example, a plan adds {@code app-2.tar} to every engine's {@code preload}, and updates a service to
+ * {@code app:2}. A service depends only on the managers' engines, so without this rule its tasks could start on a
+ * worker that does not have {@code app:2} yet. A node that joins needs no rule, because services wait for it anyway.
  */
 public final class PreloadsBeforeServices implements OrderRule {
     @Override
@@ -33,7 +35,7 @@ public final class PreloadsBeforeServices implements OrderRule {
         List<Address> waiting = context.desiredAddresses(Kinds.SERVICE).stream()
                 .filter(service -> needsArchives(context, service))
                 .toList();
-        // One of those may take the place of a service that is removed, which must not stop any earlier.
+        // Removals wait too: a waiting service may be the successor of a removed one, which should run until then.
         Stream<Address> removed = context.addresses(Kinds.SERVICE).stream()
                 .filter(service -> !waiting.isEmpty() && context.change(service) instanceof Change.Delete);
         List<Node> rollouts = Stream.concat(waiting.stream(), removed)

@@ -24,7 +24,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the {@link VersionNote}s that concern a plan, by the versions that run and that will run. */
+/**
+ * Warns of known problems with the engine versions in a plan. The problems are the {@link VersionNote}s. Each note's
+ * {@link VersionNote.Topic} says when it matters, so that a plan shows only the notes that concern its swarm.
+ */
 public final class VersionWarnings implements PlanCheck {
 
     @Override
@@ -49,15 +52,8 @@ public final class VersionWarnings implements PlanCheck {
 
         Optional<Diagnostic> warning() {
             return switch (note.topic()) {
-                // A version in the topology has a warning at its line.
-                case BROKEN ->
-                    fault(
-                            EngineWarnings.ENGINE_VERSION_BROKEN,
-                            engine -> engine.spec()
-                                    .version()
-                                    .known()
-                                    .filter(note::covers)
-                                    .isEmpty());
+                // A version that the topology names has already been warned of, at its line.
+                case BROKEN -> fault(EngineWarnings.ENGINE_VERSION_BROKEN, engine -> !namesAffectedVersion(engine));
                 case FAULT -> fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm);
                 case ROUTING_MESH ->
                     fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm)
@@ -96,7 +92,14 @@ public final class VersionWarnings implements PlanCheck {
                     : warning(type, affected, hosts(affected) + " will run " + versions() + ", with which");
         }
 
-        /** A new node counts if others have the higher limit, because their tasks can move to it. */
+        private boolean namesAffectedVersion(EngineMove engine) {
+            return engine.spec().version().known().filter(note::covers).isPresent();
+        }
+
+        /**
+         * Warns that a newer containerd lowers the containers' limit of open files. A new node counts if other nodes
+         * still have the higher limit, because their tasks can move to it.
+         */
         private Optional<Diagnostic> openFiles() {
             boolean swarmHasOld = engines.stream()
                     .anyMatch(node ->
@@ -157,17 +160,12 @@ public final class VersionWarnings implements PlanCheck {
             if (engines.stream().noneMatch(node -> node.inSwarm() && note.covers(node.after()))) {
                 return Optional.empty();
             }
-            boolean crosses = engines.stream().anyMatch(node -> node.inSwarm() && receives(node) && enters(node));
+            boolean swarmEntersVersions =
+                    engines.stream().anyMatch(node -> node.inSwarm() && receives(node) && enters(node));
             List<Address> concerned = Stream.of(kinds)
                     .flatMap(kind -> context.addresses(kind).stream())
-                    .filter(address -> context.spec(address).filter(test).isPresent()
-                            ? crosses
-                                    || isCreated(address)
-                                    || (context.change(address) instanceof Change.Update update
-                                            && !test.test(update.before()))
-                            : crosses
-                                    && context.observed(address) instanceof Observed.Present present
-                                    && test.test(present.values()))
+                    .filter(address ->
+                            swarmEntersVersions ? matchesBeforeOrAfter(address, test) : beginsToMatch(address, test))
                     .toList();
             return concerned.isEmpty()
                     ? Optional.empty()
@@ -178,6 +176,20 @@ public final class VersionWarnings implements PlanCheck {
                             .map(found -> found.withSummary(summary));
         }
 
+        private boolean matchesBeforeOrAfter(Address address, Predicate<Entries> test) {
+            return context.spec(address).filter(test).isPresent()
+                    || (context.observed(address) instanceof Observed.Present present && test.test(present.values()));
+        }
+
+        private boolean beginsToMatch(Address address, Predicate<Entries> test) {
+            if (context.spec(address).filter(test).isEmpty()) {
+                return false;
+            }
+            return isCreated(address)
+                    || (context.change(address) instanceof Change.Update update && !test.test(update.before()));
+        }
+
+        /** Returns whether the plan installs one of the note's versions on a host, or joins a host that has one. */
         private boolean receives(EngineMove engine) {
             return engine.arrives() && note.covers(engine.after());
         }

@@ -43,14 +43,13 @@ public record PlatformCheck(Address address, String service, ImageName image, Li
         List<String> names = supported.stream().map(Platform::toString).toList();
         String detail = service + ": image " + image.text() + " supports only " + String.join(", ", names) + ", but "
                 + String.join(", ", incompatible) + ".";
-        return Optional.of(
-                incompatible.size() == eligible.size()
-                        ? Diagnostic.error("No node can run the image", detail)
-                                .withHint(
-                                        "Use an image built for these nodes, or set constraints that select other nodes.")
-                        : ServiceWarnings.IMAGE_PLATFORM_MISMATCH
-                                .about(address, detail)
-                                .withHint("Set platforms = [\"" + String.join("\", \"", names)
-                                        + "\"] so that the swarm skips these nodes."));
+        if (incompatible.size() == eligible.size()) {
+            return Optional.of(Diagnostic.error("No node can run the image", detail)
+                    .withHint("Use an image built for these nodes, or set constraints that select other nodes."));
+        }
+        return Optional.of(ServiceWarnings.IMAGE_PLATFORM_MISMATCH
+                .about(address, detail)
+                .withHint("Set platforms = [\"" + String.join("\", \"", names)
+                        + "\"] so that the swarm skips these nodes."));
     }
 }

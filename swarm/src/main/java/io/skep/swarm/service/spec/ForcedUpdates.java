@@ -12,10 +12,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The swarm has one counter for {@code force_update} and for the updates that skep forces by itself, as in a retry or a rebalance.
- * A label counts the latter, so that they are no drift.
+ * Maps a service's {@code force_update} to Swarm's {@code ForceUpdate} counter, whose change restarts all tasks.
  *
- * <p>Other tools raise the counter too, so it may already have a new value of {@code force_update}. skep then forces the update.
+ * <p>skep also raises that counter by itself, as in a retry or a rebalance. A label counts those updates, so that they
+ * do not show as drift. For example, with {@code force_update = 3} and two rebalances, the counter is 5 and the label
+ * is 2.
+ *
+ * <p>Other tools raise the counter too. If it already has the value that a new {@code force_update} would give it, skep
+ * raises it once more, so that the tasks still restart.
  */
 public final class ForcedUpdates {
     private static final String LABEL = "io.skep.forced_updates";

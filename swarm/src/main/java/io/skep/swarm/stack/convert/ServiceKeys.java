@@ -173,7 +173,10 @@ public final class ServiceKeys {
                 .map(_ -> NO_PULL_POLICY);
     }
 
-    /** A swarm restarts a service's tasks always, unless it is a job or has a condition, which docker compose prefers too. */
+    /**
+     * Ignoring {@code restart} is harmless if the service is a job or has a {@code restart_policy} condition, which
+     * {@code docker compose} prefers too.
+     */
     private static Optional<Reason> restartReason(Mapping service) {
         Mapping deploy = service.mapping("deploy");
         if (deploy.mapping("restart_policy").has("condition")
@@ -208,12 +211,16 @@ public final class ServiceKeys {
 
     /** Reports the keys of a service that a swarm does not support, if ignoring them may matter. */
     static void reportUnsupported(String name, Mapping service, UnsupportedKeys unsupportedKeys) {
-        service.entries()
-                .forEach((key, entry) -> UNSUPPORTED_VALUES
-                        .getOrDefault(key, _ -> Optional.ofNullable(UNSUPPORTED.get(key)))
-                        .apply(service)
-                        .filter(_ -> UnsupportedKeys.hasEffect(entry.value()))
-                        .ifPresent(reason ->
-                                unsupportedKeys.report("services." + name + "." + key, reason, entry.keyRange())));
+        service.entries().forEach((key, entry) -> {
+            Optional<Reason> reason = whyUnsupported(key, service);
+            if (reason.isPresent() && UnsupportedKeys.hasEffect(entry.value())) {
+                unsupportedKeys.report("services." + name + "." + key, reason.get(), entry.keyRange());
+            }
+        });
+    }
+
+    private static Optional<Reason> whyUnsupported(String key, Mapping service) {
+        Function<Mapping, Optional<Reason>> byValue = UNSUPPORTED_VALUES.get(key);
+        return byValue != null ? byValue.apply(service) : Optional.ofNullable(UNSUPPORTED.get(key));
     }
 }
