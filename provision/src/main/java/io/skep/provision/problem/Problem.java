@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Something that needs attention.
+ * Something wrong with a host, the swarm or a resource, as {@code skep status}, {@code skep doctor} and the preflight
+ * checks report it.
  *
  * @param severity an error if a host or the swarm is broken, and a warning for everything else, including services
  * @param check the kind of problem, as {@code docs/guides/doctor.md} lists them

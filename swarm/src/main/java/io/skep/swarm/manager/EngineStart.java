@@ -6,7 +6,10 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
-/** Tells when an engine started, which its API does not. The engine writes its PID file at each start, and removes it when it stops. */
+/**
+ * Reads when an engine started, so that a caller can tell whether it has restarted. The Engine API does not report
+ * that. So this reads the modification time of the PID file, which the engine writes at each start.
+ */
 public final class EngineStart {
 
     /** The second path is that of a rootless engine. */

@@ -10,7 +10,10 @@ import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hosts that {@code upgrade.canary} lists. Each goes out of service by itself, before the other nodes. */
+/**
+ * The hosts that {@code upgrade.canary} lists. A rolling change takes each of them out of service alone, in the order
+ * of the list and before all other nodes. A bad upgrade therefore fails on a canary first.
+ */
 record Canaries(PlanContext context) {
 
     /** Returns a node's position in the list, or the list's length if it is no canary. */

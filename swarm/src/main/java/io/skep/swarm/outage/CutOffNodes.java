@@ -134,8 +134,8 @@ public final class CutOffNodes implements OrderRule {
         }
 
         /**
-         * Reports a resource that is destroyed before the drain of a host that is removed. That happens if the state also
-         * ties the resource to a host whose turn comes earlier.
+         * Reports a resource that is destroyed before the drain of a host that is removed. That happens if the state
+         * also ties the resource to a host whose turn comes earlier.
          */
         private Optional<Diagnostic> checkRemoved(Address resource) {
             List<Address> drained = drained(before.followedBy(resource));

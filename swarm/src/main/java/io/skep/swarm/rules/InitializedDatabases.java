@@ -145,9 +145,7 @@ public final class InitializedDatabases implements PlanCheck {
                             .findFirst());
         }
 
-        /**
-         * Returns whether the service has a database's files in the same volume or host path before and after the change.
-         */
+        /** Returns whether the database's files are in the same volume or host path before and after the change. */
         private boolean keepsData(Database database) {
             return !Collections.disjoint(dataSources(before, database), dataSources(after, database));
         }

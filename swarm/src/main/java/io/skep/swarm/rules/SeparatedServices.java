@@ -54,6 +54,10 @@ public final class SeparatedServices implements PlanCheck {
                 .flatMap(leaf -> leaf instanceof Value.Text(String text) ? Stream.of(text) : Stream.empty());
     }
 
+    /**
+     * Returns whether the client may be able to resolve the server's name: it shares a network with the server or with
+     * a service that has that name as an alias, or skep cannot tell.
+     */
     private static boolean mayResolve(PlanContext context, Address client, Address server) {
         if (hasUnknownNames(context, client) || hasUnknownNetworks(context, server)) {
             return true;

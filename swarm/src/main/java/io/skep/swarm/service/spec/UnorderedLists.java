@@ -7,8 +7,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The lists of a task whose order means nothing to a plan. The swarm replaces the tasks if that order changes, so an update that only
- * scales a service must leave the lists as another tool wrote them.
+ * Keeps an update from reordering the lists of a task template, such as its variables and mounts. Their order means
+ * nothing to a plan, but Swarm replaces all tasks if it changes. Without this, merely scaling a service that
+ * {@code docker stack deploy} created could restart its tasks.
  */
 final class UnorderedLists {
 
