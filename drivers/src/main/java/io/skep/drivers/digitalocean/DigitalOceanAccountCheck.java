@@ -23,6 +23,34 @@ final class DigitalOceanAccountCheck {
             "image", " Creating a Droplet needs it too.",
             "vpc", " The setting vpc and the output network_id need it too.");
 
+    /** A region, a size or an image, as the API lists it. */
+    private record CatalogItem(JsonNode json) {
+        String slug() {
+            return json.path("slug").asString("");
+        }
+
+        boolean isAvailable() {
+            return json.path("available").asBoolean(true);
+        }
+
+        List<String> regions() {
+            return json.path("regions")
+                    .valueStream()
+                    .map(region -> region.asString(""))
+                    .toList();
+        }
+
+        /** Returns the disk of a size in GB, or the largest number if the API does not say. */
+        int disk() {
+            return json.path("disk").asInt(Integer.MAX_VALUE);
+        }
+
+        /** Returns the disk in GB that an image needs. */
+        int minimumDisk() {
+            return json.path("min_disk_size").asInt(0);
+        }
+    }
+
     private final DigitalOceanClient client;
     private final DropletSettings settings;
     private final List<String> warnings = new ArrayList<>();
@@ -38,7 +66,7 @@ final class DigitalOceanAccountCheck {
         if (region.isPresent()) {
             checkRegion(region.get());
         }
-        Optional<JsonNode> size = checkSize(region);
+        Optional<CatalogItem> size = checkSize(region);
         checkImage(region, size);
         checkVpc(region);
         checkKeys();
@@ -68,7 +96,7 @@ final class DigitalOceanAccountCheck {
         return description;
     }
 
-    private Optional<JsonNode> checkSize(Optional<String> region) throws RemoteException, InterruptedException {
+    private Optional<CatalogItem> checkSize(Optional<String> region) throws RemoteException, InterruptedException {
         String slug = settings.size();
         if (slug.isEmpty()) {
             return Optional.empty();
@@ -77,8 +105,8 @@ final class DigitalOceanAccountCheck {
         if (sizes.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode size = withSlug("size", slug, sizes.get(), "doctl compute size list");
-        if (region.isPresent() && !(isAvailable(size) && regionsOf(size).contains(region.get()))) {
+        CatalogItem size = withSlug("size", slug, items(sizes.get()), "doctl compute size list");
+        if (region.isPresent() && !(size.isAvailable() && size.regions().contains(region.get()))) {
             throw new UserError("size: DigitalOcean does not offer \"" + slug + "\" in " + region.get() + ". "
                     + DropletSizes.catalog(sizes.get()).alternatives(slug, region.get())
                     + " Set another size or region.");
@@ -86,7 +114,7 @@ final class DigitalOceanAccountCheck {
         return Optional.of(size);
     }
 
-    private void checkImage(Optional<String> region, Optional<JsonNode> size)
+    private void checkImage(Optional<String> region, Optional<CatalogItem> size)
             throws RemoteException, InterruptedException {
         String name = settings.image();
         if (name.isEmpty()) {
@@ -101,19 +129,19 @@ final class DigitalOceanAccountCheck {
             throw unknown(
                     "image",
                     name,
-                    client.list("/images?type=distribution", "images"),
+                    items(client.list("/images?type=distribution", "images")),
                     "doctl compute image list --public");
         }
-        JsonNode image = response.get().get().path("image");
-        int needed = image.path("min_disk_size").asInt(0);
-        if (size.isPresent() && size.get().path("disk").asInt(needed) < needed) {
+        CatalogItem image = new CatalogItem(response.get().get().path("image"));
+        int needed = image.minimumDisk();
+        if (size.isPresent() && size.get().disk() < needed) {
             throw new UserError("size: image \"" + name + "\" needs a disk of " + needed + " GB, and \""
-                    + size.get().path("slug").asString("") + "\" has "
-                    + size.get().path("disk").asInt(0) + " GB. Choose a larger size.");
+                    + size.get().slug() + "\" has "
+                    + size.get().disk() + " GB. Choose a larger size.");
         }
-        if (region.isPresent() && !regionsOf(image).contains(region.get())) {
+        if (region.isPresent() && !image.regions().contains(region.get())) {
             throw new UserError("image: \"" + name + "\" is not available in " + region.get()
-                    + ". Transfer it there, or choose one of its regions: " + String.join(", ", regionsOf(image))
+                    + ". Transfer it there, or choose one of its regions: " + String.join(", ", image.regions())
                     + ".");
         }
     }
@@ -156,19 +184,18 @@ final class DigitalOceanAccountCheck {
 
     private void checkRegion(String slug) throws RemoteException, InterruptedException {
         ifAllowed("region", "regions", () -> client.list("/regions", "regions"))
-                .map(regions -> regions.stream()
-                        .filter(DigitalOceanAccountCheck::isAvailable)
-                        .toList())
+                .map(regions ->
+                        items(regions).stream().filter(CatalogItem::isAvailable).toList())
                 .ifPresent(available -> withSlug("region", slug, available, "doctl compute region list"));
     }
 
-    private static boolean isAvailable(JsonNode item) {
-        return item.path("available").asBoolean(true);
+    private static List<CatalogItem> items(List<JsonNode> listed) {
+        return listed.stream().map(CatalogItem::new).toList();
     }
 
-    private static JsonNode withSlug(String setting, String slug, List<JsonNode> items, String command) {
+    private static CatalogItem withSlug(String setting, String slug, List<CatalogItem> items, String command) {
         return items.stream()
-                .filter(item -> item.path("slug").asString("").equals(slug))
+                .filter(item -> item.slug().equals(slug))
                 .findFirst()
                 .orElseThrow(() -> unknown(setting, slug, items, command));
     }
@@ -191,21 +218,13 @@ final class DigitalOceanAccountCheck {
         }
     }
 
-    private static UserError unknown(String setting, String value, List<JsonNode> valid, String command) {
-        List<String> slugs =
-                valid.stream().map(item -> item.path("slug").asString("")).toList();
+    private static UserError unknown(String setting, String value, List<CatalogItem> valid, String command) {
+        List<String> slugs = valid.stream().map(CatalogItem::slug).toList();
         return new UserError(setting + ": \"" + value + "\" is not available to this DigitalOcean account."
                 + NameSuggester.closest(value, slugs)
                         .map(slug -> " Did you mean \"" + slug + "\"?")
                         .orElse("")
                 + " Run `" + command + "` to see the valid values.");
-    }
-
-    private static List<String> regionsOf(JsonNode item) {
-        return item.path("regions")
-                .valueStream()
-                .map(region -> region.asString(""))
-                .toList();
     }
 
     private static String encode(String segment) {

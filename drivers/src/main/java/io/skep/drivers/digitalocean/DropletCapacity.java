@@ -28,7 +28,10 @@ record DropletCapacity(DigitalOceanClient client) {
         return new CapacityReport(List.of(), List.of(STOCK));
     }
 
-    /** A missing scope is only a warning for a new host, but a Droplet must not be deleted on the chance that it works. */
+    /**
+     * Refuses to replace a Droplet if the token lacks a scope that creating its successor needs. For a new host, that
+     * is only a warning, because nothing is deleted first.
+     */
     private void requireScopesOfSuccessors(List<NewMachine> machines) throws RemoteException, InterruptedException {
         List<DropletSettings> successors = machines.stream()
                 .filter(machine -> machine.predecessor().isPresent())
@@ -51,11 +54,11 @@ record DropletCapacity(DigitalOceanClient client) {
 
     private void requireRoom(List<NewMachine> machines, int limit) throws RemoteException, InterruptedException {
         long created = machines.stream()
-                .filter(machine -> counts(machine.site().settings()))
+                .filter(machine -> countsTowardLimit(machine.site().settings()))
                 .count();
         long deleted = machines.stream()
                 .flatMap(machine -> machine.predecessor().stream())
-                .filter(DropletCapacity::counts)
+                .filter(DropletCapacity::countsTowardLimit)
                 .count();
         int existing = client.get("/droplets?per_page=1").at("/meta/total").asInt(0);
         long needed = existing + created - deleted;
@@ -67,7 +70,7 @@ record DropletCapacity(DigitalOceanClient client) {
     }
 
     /** GPU Droplets are listed apart, and may have a limit of their own, which the API does not report. */
-    private static boolean counts(Entries settings) {
+    private static boolean countsTowardLimit(Entries settings) {
         return !DropletSizes.hasGpu(DropletSettings.known(settings).size());
     }
 

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Reads DigitalOcean's list of sizes. */
+/** DigitalOcean's Droplet sizes, read from the response of {@code GET /sizes}. */
 final class DropletSizes {
-    /** That of the usual size. */
+    /** The hardware of the usual size, which is the least that skep chooses by default. */
     static final Hardware MINIMUM = new Hardware("x86", 1, 2, 50);
 
     private DropletSizes() {}
@@ -31,7 +31,7 @@ final class DropletSizes {
                 prices.put(region.asString(""), size.path("price_monthly").asDouble(Double.MAX_VALUE));
             }
         }
-        // A size with a GPU neither stands in for one without, nor the other way round.
+        // A separate architecture keeps skep from suggesting a GPU size for an ordinary one, or the reverse.
         Hardware hardware = new Hardware(
                 hasGpu(slug) ? "x86 with a GPU" : "x86",
                 size.path("vcpus").asInt(0),

@@ -1,14 +1,16 @@
 package io.skep.drivers.hetzner;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.hetzner.ServerTypes.ServerType;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** Looks up what a host's settings name. Read-only. */
+/** Checks that the location, network, server type and image of a host exist at Hetzner, and fit together. Read-only. */
 record HetznerCatalog(HetznerClient client) {
 
     CloudAccount check(HetznerSettings settings) throws RemoteException, InterruptedException {
@@ -25,8 +27,8 @@ record HetznerCatalog(HetznerClient client) {
         }
         String architecture = "";
         if (!settings.serverType().isEmpty()) {
-            JsonNode type = choose(types.types(), "server_type", settings.serverType());
-            architecture = type.path("architecture").asString("");
+            ServerType type = choose(types.types(), ServerType::name, "server_type", settings.serverType());
+            architecture = type.hardware().architecture();
             if (!location.isEmpty()) {
                 types.checkOnSale(type, location).ifPresent(warnings::add);
             }
@@ -56,13 +58,9 @@ record HetznerCatalog(HetznerClient client) {
 
     private void checkImage(String image, String architecture) throws RemoteException, InterruptedException {
         if (!image.matches("[0-9]+")) {
-            choose(
-                    client.all(
-                            "images",
-                            "include_deprecated=true"
-                                    + (architecture.isEmpty() ? "" : "&architecture=" + architecture)),
-                    architecture.isEmpty() ? "image" : "image for " + architecture + " servers",
-                    image);
+            String query = "include_deprecated=true" + (architecture.isEmpty() ? "" : "&architecture=" + architecture);
+            String setting = architecture.isEmpty() ? "image" : "image for " + architecture + " servers";
+            choose(client.all("images", query), HetznerCatalog::nameOf, setting, image);
         } else if (client.find("/images/" + image)
                 .filter(found -> architecture.isEmpty()
                         || found.at("/image/architecture").asString("").equals(architecture))
@@ -73,12 +71,16 @@ record HetznerCatalog(HetznerClient client) {
     }
 
     JsonNode named(String collection, String setting, String name) throws RemoteException, InterruptedException {
-        return choose(client.all(collection, ""), setting, name);
+        return choose(client.all(collection, ""), HetznerCatalog::nameOf, setting, name);
     }
 
-    private static JsonNode choose(List<JsonNode> choices, String setting, String name) {
-        List<String> names =
-                choices.stream().map(choice -> choice.path("name").asString("")).toList();
+    private static String nameOf(JsonNode item) {
+        return item.path("name").asString("");
+    }
+
+    /** Returns the choice with this name, or throws an error that lists the valid names. */
+    private static <T> T choose(List<T> choices, Function<T, String> toName, String setting, String name) {
+        List<String> names = choices.stream().map(toName).toList();
         if (!names.contains(name)) {
             List<String> valid = names.stream()
                     .filter(each -> !each.isEmpty())

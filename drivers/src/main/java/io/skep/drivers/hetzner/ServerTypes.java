@@ -13,16 +13,60 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Hetzner's server types, and where each can be ordered at a time. */
-record ServerTypes(List<JsonNode> types, Instant now) {
+/** Hetzner's server types, and the locations where each can be ordered now. */
+record ServerTypes(List<ServerType> types, Instant now) {
 
-    /** That of the usual type. Arm is cheaper at times, but not every container image is built for it. */
+    /** The hardware of the usual type. Arm is cheaper at times, but not every container image is built for it. */
     private static final Hardware MINIMUM = new Hardware("x86", 2, 4, 40);
 
+    /** One element of the response of {@code GET /server_types}. */
+    record ServerType(String name, Hardware hardware, List<Offer> offers) {
+        static ServerType of(JsonNode type) {
+            Hardware hardware = new Hardware(
+                    type.path("architecture").asString(""),
+                    type.path("cores").asInt(0),
+                    type.path("memory").asDouble(0),
+                    type.path("disk").asInt(0));
+            List<Offer> offers = type.path("locations")
+                    .valueStream()
+                    .map(offer -> Offer.of(offer, type.path("prices")))
+                    .toList();
+            return new ServerType(type.path("name").asString(""), hardware, offers);
+        }
+
+        /** Leaves out the locations where the type is deprecated, so that skep neither chooses nor suggests it there. */
+        private Size toSize() {
+            Map<String, Double> prices = new TreeMap<>();
+            for (Offer offer : offers) {
+                if (offer.inStock() && offer.endOfSale().isEmpty()) {
+                    prices.put(offer.location(), offer.monthlyPrice());
+                }
+            }
+            return new Size(name, hardware, prices);
+        }
+    }
+
+    /** The terms on which one location sells a server type. */
+    record Offer(String location, boolean inStock, Optional<Instant> endOfSale, double monthlyPrice) {
+        static Offer of(JsonNode offer, JsonNode prices) {
+            String location = offer.path("name").asString("");
+            Optional<Instant> endOfSale = Optional.of(
+                            offer.at("/deprecation/unavailable_after").asString(""))
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> OffsetDateTime.parse(text).toInstant());
+            double monthlyPrice = prices.valueStream()
+                    .filter(price -> price.path("location").asString("").equals(location))
+                    .map(price -> price.at("/price_monthly/net").asDouble(Double.MAX_VALUE))
+                    .findFirst()
+                    .orElse(Double.MAX_VALUE);
+            return new Offer(location, offer.path("available").asBoolean(true), endOfSale, monthlyPrice);
+        }
+    }
+
     static ServerTypes read(HetznerClient client) throws RemoteException, InterruptedException {
-        return new ServerTypes(
-                client.all("server_types", ""),
-                client.channel().waiting().clock().instant());
+        List<ServerType> types =
+                client.all("server_types", "").stream().map(ServerType::of).toList();
+        return new ServerTypes(types, client.channel().waiting().clock().instant());
     }
 
     Optional<String> choose(String location, Optional<String> previous) {
@@ -30,22 +74,21 @@ record ServerTypes(List<JsonNode> types, Instant now) {
     }
 
     /** Throws if a type cannot be ordered in a location. Returns a warning if that will soon be so. */
-    Optional<String> checkOnSale(JsonNode type, String location) {
-        String name = type.path("name").asString("");
-        JsonNode offer = type.path("locations")
-                .valueStream()
-                .filter(candidate -> candidate.path("name").asString("").equals(location))
+    Optional<String> checkOnSale(ServerType type, String location) {
+        String name = type.name();
+        Offer offer = type.offers().stream()
+                .filter(candidate -> candidate.location().equals(location))
                 .findFirst()
                 .orElseThrow(() -> refusal("Hetzner does not offer", name, location));
-        Optional<Instant> end = endOfSale(offer);
-        if (end.filter(now::isAfter).isPresent()) {
+        if (offer.endOfSale().filter(now::isAfter).isPresent()) {
             throw refusal("Hetzner has retired", name, location);
         }
-        if (!offer.path("available").asBoolean(true)) {
+        if (!offer.inStock()) {
             throw refusal("Hetzner is currently out of", name, location);
         }
-        return end.map(time -> "The server_type " + name + " is deprecated in " + location
-                + ". Hetzner creates no such servers after " + time + ".");
+        return offer.endOfSale()
+                .map(time -> "The server_type " + name + " is deprecated in " + location
+                        + ". Hetzner creates no such servers after " + time + ".");
     }
 
     private UserError refusal(String reason, String name, String location) {
@@ -53,39 +96,7 @@ record ServerTypes(List<JsonNode> types, Instant now) {
                 + catalog().alternatives(name, location) + " Set another server_type or location.");
     }
 
-    private static Optional<Instant> endOfSale(JsonNode offer) {
-        return Optional.of(offer.at("/deprecation/unavailable_after").asString(""))
-                .filter(text -> !text.isEmpty())
-                .map(text -> OffsetDateTime.parse(text).toInstant());
-    }
-
     private SizeCatalog catalog() {
-        return new SizeCatalog(types.stream().map(ServerTypes::toSize).toList());
-    }
-
-    /** Leaves out the locations where the type is deprecated, so that skep neither chooses nor suggests it there. */
-    private static Size toSize(JsonNode type) {
-        Map<String, Double> prices = new TreeMap<>();
-        for (JsonNode offer : type.path("locations")) {
-            if (offer.path("available").asBoolean(true) && endOfSale(offer).isEmpty()) {
-                String location = offer.path("name").asString("");
-                prices.put(location, monthlyPrice(type, location));
-            }
-        }
-        Hardware hardware = new Hardware(
-                type.path("architecture").asString(""),
-                type.path("cores").asInt(0),
-                type.path("memory").asDouble(0),
-                type.path("disk").asInt(0));
-        return new Size(type.path("name").asString(""), hardware, prices);
-    }
-
-    private static double monthlyPrice(JsonNode type, String location) {
-        return type.path("prices")
-                .valueStream()
-                .filter(price -> price.path("location").asString("").equals(location))
-                .map(price -> price.at("/price_monthly/net").asDouble(Double.MAX_VALUE))
-                .findFirst()
-                .orElse(Double.MAX_VALUE);
+        return new SizeCatalog(types.stream().map(ServerType::toSize).toList());
     }
 }

@@ -22,8 +22,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Trusts the host key that a VM presents after skep has created it. This is a host's first step, so a host that has an ID in the
- * state is past it, and accepts no other key.
+ * The step that trusts the SSH host key of a VM that skep has just created, for {@code accept_new_host_key = true}.
+ *
+ * <p>It is the host's first step. Once the host has an ID in the state, the step is done, and skep accepts no other key
+ * for that machine.
  */
 public record AcceptHostKey(Address address, String name, Entries settings) implements Step.Harmless {
 
@@ -35,20 +37,21 @@ public record AcceptHostKey(Address address, String name, Entries settings) impl
                 .map(_ -> new AcceptHostKey(host, spec.name(), spec.settings()));
     }
 
+    /** Returns whether skep itself creates the host's machine, and has not connected to it yet. */
     private static boolean isNew(Address host, BackingVm vm, PlanContext context) {
-        Predicate<Address> isCreated = resource -> context.change(resource) instanceof Change.Create
+        Predicate<Address> isCreatedBySkep = resource -> context.change(resource) instanceof Change.Create
                 || context.change(resource) instanceof Change.Replace
                 || ProviderObject.creationOf(context.storedOutputs(resource)).isPresent();
         if (!context.isStored(host)) {
-            // A machine with an engine has been set up, and a new disk does not make an imported VM new.
-            return !context.isStored(host.engine())
-                    && !(context.observed(host.engine()) instanceof Observed.Present)
-                    && vm.resources().stream().allMatch(isCreated);
+            boolean hasEngine =
+                    context.isStored(host.engine()) || context.observed(host.engine()) instanceof Observed.Present;
+            // Every resource must be skep's, because a new disk does not make an imported VM new.
+            return !hasEngine && vm.resources().stream().allMatch(isCreatedBySkep);
         }
-        boolean knowsMachine = context.change(host) instanceof Change.Create create
+        boolean hasAcceptedKey = context.change(host) instanceof Change.Create create
                 && create.resumed()
                 && HostOutputs.of(context.storedOutputs(host)).id().isPresent();
-        return !knowsMachine && vm.resources().stream().anyMatch(isCreated);
+        return !hasAcceptedKey && vm.resources().stream().anyMatch(isCreatedBySkep);
     }
 
     /** Returns whether this step has started and not finished. */
@@ -70,18 +73,21 @@ public record AcceptHostKey(Address address, String name, Entries settings) impl
             return kept;
         }
         SshSettings login = SshSettings.of(site.settings());
-        boolean named = login.hostKey().or(login::hostFingerprint).isPresent()
+        boolean topologyNamesKey = login.hostKey().or(login::hostFingerprint).isPresent()
                 && !BackingVm.of(site.settings(), Optional.empty()).acceptsNewHostKey();
         HostKeyStage stage = HostKeyStage.of(kept);
-        if (named) {
+        if (topologyNamesKey) {
             return stage == HostKeyStage.ACCEPTED ? HostKeyStage.reset(reported) : kept;
         }
-        return stage == HostKeyStage.FIRST
-                ? new LocalHostKeys(site.directory(), site.dataDirectory())
-                        .accepted(kept)
-                        .map(key -> HostKeyStage.accepted(kept, key))
-                        .orElse(kept)
-                : kept;
+        if (stage != HostKeyStage.FIRST) {
+            return kept;
+        }
+        // The step also saves the key in a local file, which may have it although the state does not.
+        LocalHostKeys localKeys = new LocalHostKeys(site.directory(), site.dataDirectory());
+        return localKeys
+                .accepted(kept)
+                .map(key -> HostKeyStage.accepted(kept, key))
+                .orElse(kept);
     }
 
     @Override

@@ -31,23 +31,31 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Asks drivers about new hosts, and collects their answers for an {@link AccountCheck}. Used once. */
+/**
+ * Asks the cloud drivers whether they can create a plan's new hosts, and turns their answers into an {@link
+ * AccountCheck}. Each instance is used for one plan.
+ */
 final class AccountQueries {
     private static final int MAX_NAMED = 3;
     private static final String ANY_CLOUD = "the cloud has the capacity, and the account the quota";
 
-    /** Equal findings about different hosts are reported once. Without a kind of warning, it is an error. */
-    private record Report(Optional<WarningType> warning, String summary, String text) {}
+    /** A problem that is reported once for all hosts that have it. It is an error unless it has a warning type. */
+    private record SharedFinding(Optional<WarningType> warning, String summary, String text) {
+        static SharedFinding cannotCreate(Exception cause) {
+            return new SharedFinding(Optional.empty(), "Cannot create", String.valueOf(cause.getMessage()));
+        }
+    }
 
     private final Function<Entries, Site> sites;
     private final boolean answerRequired;
     private final SortedMap<String, SortedSet<String>> hostsByAccount = new TreeMap<>();
-    private final Map<Report, Set<NewHost>> hostsByReport = new LinkedHashMap<>();
+    private final Map<SharedFinding, Set<NewHost>> hostsByFinding = new LinkedHashMap<>();
 
-    /** The hosts whose predecessors are deleted before anything can show that they can be created. */
-    private final Set<NewHost> unassured = new LinkedHashSet<>();
+    /** The hosts whose old machines are deleted before it is certain that the new ones can be created. */
+    private final Set<NewHost> deletedFirst = new LinkedHashSet<>();
 
-    private final Set<String> doubts = new LinkedHashSet<>();
+    /** What only creating those machines can tell, as phrases that follow "whether". */
+    private final Set<String> openQuestions = new LinkedHashSet<>();
 
     /** Creates the queries. If an answer is required, a cloud that cannot be asked is an error. */
     AccountQueries(Function<Entries, Site> sites, boolean answerRequired) {
@@ -61,18 +69,19 @@ final class AccountQueries {
                 .collect(Collectors.groupingBy(
                         host -> host.spec().knownSettings(), LinkedHashMap::new, Collectors.toList()));
         List<NewHost> passed = new ArrayList<>();
-        boolean billed = false;
+        boolean hasCloudAccount = false;
         for (Map.Entry<Entries, List<NewHost>> group : bySettings.entrySet()) {
+            // The outer Optional is empty if the check failed, and the inner one if the driver has no account.
             Optional<Optional<CloudAccount>> answer =
                     ask(group.getValue(), () -> driver.checkAccount(sites.apply(group.getKey())));
             if (answer.isPresent()) {
                 passed.addAll(group.getValue());
                 answer.get().ifPresent(account -> addAccount(account, group.getValue()));
-                billed |= answer.get().isPresent();
+                hasCloudAccount |= answer.get().isPresent();
             }
         }
         if (!passed.isEmpty()) {
-            checkCapacity(driver, passed, billed ? List.of(ANY_CLOUD) : List.of());
+            checkCapacity(driver, passed, hasCloudAccount ? List.of(ANY_CLOUD) : List.of());
         }
     }
 
@@ -83,13 +92,13 @@ final class AccountQueries {
         addWarnings(account.warnings(), hosts);
     }
 
-    private void checkCapacity(Driver driver, List<NewHost> hosts, List<String> usualDoubts)
+    private void checkCapacity(Driver driver, List<NewHost> hosts, List<String> defaultQuestions)
             throws InterruptedException {
         List<NewMachine> machines = hosts.stream().map(this::toMachine).toList();
         Optional<CapacityReport> answer = ask(hosts, () -> driver.checkCapacity(machines));
         answer.ifPresent(report -> {
             addWarnings(report.warnings(), hosts);
-            addDoubts(report.untestable().isEmpty() ? usualDoubts : report.untestable(), hosts);
+            addOpenQuestions(report.untestable().isEmpty() ? defaultQuestions : report.untestable(), hosts);
         });
     }
 
@@ -108,12 +117,12 @@ final class AccountQueries {
         try {
             return Optional.of(query.run());
         } catch (UserError e) {
-            add(new Report(Optional.empty(), "Cannot create", String.valueOf(e.getMessage())), hosts);
+            add(SharedFinding.cannotCreate(e), hosts);
         } catch (RemoteException e) {
             if (e instanceof DriverUnavailableException || e.retryable()) {
                 addUnchecked(String.valueOf(e.getMessage()), hosts);
             } else {
-                add(new Report(Optional.empty(), "Cannot create", String.valueOf(e.getMessage())), hosts);
+                add(SharedFinding.cannotCreate(e), hosts);
             }
         }
         return Optional.empty();
@@ -124,53 +133,57 @@ final class AccountQueries {
         if (answerRequired) {
             String text = Wording.sentence(reason)
                     + " The plan also destroys a host, which skep does not begin without that check.";
-            add(new Report(Optional.empty(), summary, text), hosts);
+            add(new SharedFinding(Optional.empty(), summary, text), hosts);
         } else {
             // A plan needs no credentials, and a cloud that does not respond now may respond during the apply.
-            add(new Report(Optional.of(HostWarnings.ACCOUNT_NOT_CHECKED), summary, reason), hosts);
-            addDoubts(List.of(ANY_CLOUD), hosts);
+            add(new SharedFinding(Optional.of(HostWarnings.ACCOUNT_NOT_CHECKED), summary, reason), hosts);
+            addOpenQuestions(List.of(ANY_CLOUD), hosts);
         }
     }
 
     private void addWarnings(List<String> warnings, List<NewHost> hosts) {
         for (String warning : warnings) {
-            add(new Report(Optional.of(HostWarnings.CHECK_HOST_SETTINGS), "Check the settings of", warning), hosts);
+            add(
+                    new SharedFinding(Optional.of(HostWarnings.CHECK_HOST_SETTINGS), "Check the settings of", warning),
+                    hosts);
         }
     }
 
-    private void addDoubts(List<String> phrases, List<NewHost> hosts) {
+    private void addOpenQuestions(List<String> phrases, List<NewHost> hosts) {
         List<NewHost> successors =
                 hosts.stream().filter(host -> host.predecessor().isPresent()).toList();
         if (!successors.isEmpty() && !phrases.isEmpty()) {
-            unassured.addAll(successors);
-            doubts.addAll(phrases);
+            deletedFirst.addAll(successors);
+            openQuestions.addAll(phrases);
         }
     }
 
-    private void add(Report report, List<NewHost> hosts) {
-        hostsByReport.computeIfAbsent(report, _ -> new LinkedHashSet<>()).addAll(hosts);
+    private void add(SharedFinding report, List<NewHost> hosts) {
+        hostsByFinding.computeIfAbsent(report, _ -> new LinkedHashSet<>()).addAll(hosts);
     }
 
     AccountCheck result() {
         List<Diagnostic> diagnostics = new ArrayList<>();
-        hostsByReport.forEach((report, hosts) -> diagnostics.add(toDiagnostic(report, hosts)));
-        if (!unassured.isEmpty() && diagnostics.stream().noneMatch(Diagnostic::isError)) {
-            diagnostics.add(deletedFirst());
+        hostsByFinding.forEach((report, hosts) -> diagnostics.add(toDiagnostic(report, hosts)));
+        if (!deletedFirst.isEmpty() && diagnostics.stream().noneMatch(Diagnostic::isError)) {
+            diagnostics.add(deletedFirstWarning());
         }
         return new AccountCheck(hostsByAccount, diagnostics);
     }
 
-    private Diagnostic deletedFirst() {
+    private Diagnostic deletedFirstWarning() {
         return HostWarnings.MACHINE_DELETED_FIRST
                 .about(
-                        addresses(unassured),
-                        "For " + describe(unassured) + ", skep deletes the old machine before it creates the new one."
-                                + " Only creating it can tell whether " + String.join(", and whether ", doubts) + ".")
+                        addresses(deletedFirst),
+                        "For " + describe(deletedFirst)
+                                + ", skep deletes the old machine before it creates the new one."
+                                + " Only creating it can tell whether " + String.join(", and whether ", openQuestions)
+                                + ".")
                 .withHint("To keep the old machine until the new one runs, add a host with another name, apply,"
                         + " and then remove the old host.");
     }
 
-    private static Diagnostic toDiagnostic(Report report, Set<NewHost> hosts) {
+    private static Diagnostic toDiagnostic(SharedFinding report, Set<NewHost> hosts) {
         Diagnostic error = Diagnostic.error(report.summary() + " " + describe(hosts), report.text());
         return report.warning()
                 .map(type -> type.insteadOf(error, addresses(hosts)))

@@ -37,8 +37,9 @@ public record ChangedDriver(MachineIdentity identity) {
     }
 
     /**
-     * Returns the stored values with the outputs of the new driver, or empty if the driver stays or the machine is another. The host
-     * is unreachable if the new login fails, because a mistake in it must not replace the host.
+     * Reads a host through its new driver block. Returns empty if the driver has not changed, or if the block leads to
+     * another machine. If the new login fails, the host counts as unreachable, because a mistake in the login must not
+     * replace the host.
      */
     Optional<Observed> follow(ReadContext context, RefreshTarget target, HostTag tag)
             throws RemoteException, InterruptedException {
@@ -55,12 +56,13 @@ public record ChangedDriver(MachineIdentity identity) {
         }
         Observed.Present present = HostRefresher.observePresent(site, desired, found.get(), true, target);
         Entries outputs = Entries.NONE.updatedWith(present.outputs());
-        boolean sameAddress = Stream.of("address", "port")
+        boolean sameAddress = Stream.of("address", "port", "via")
                 .allMatch(name -> outputs.get(name).equals(target.outputs().get(name)));
         try {
-            boolean same = context.outputs(host.node()).entries().isEmpty()
-                    ? sameAddress && outputs.get("via").equals(target.outputs().get("via"))
-                    : identity.matches(context, host, context.connectReadOnly(host, outputs));
+            // A swarm node can be recognized by its node ID. Any other host can only be recognized by its address.
+            boolean isNode = !context.outputs(host.node()).entries().isEmpty();
+            boolean same =
+                    isNode ? identity.matches(context, host, context.connectReadOnly(host, outputs)) : sameAddress;
             Entries values = present.values()
                     .overlaidWith(HostSpec.of(host, target.spec()).toEntries(true))
                     .with(SAME_MACHINE, Values.bool(true));

@@ -10,10 +10,11 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
-/** Tells from a topology alone what the firewall that a cloud driver creates lets in. */
+/** Tells whether the firewall that a cloud driver creates for a host blocks a port. It reads only the topology. */
 public final class CloudFirewall {
     private static final String OPEN_PORTS = CloudAccess.OPEN_PORTS.name();
 
@@ -22,38 +23,54 @@ public final class CloudFirewall {
 
     private CloudFirewall() {}
 
-    /** Returns whether a host is behind its driver's firewall alone, and that is certain to close a TCP port. */
+    /** Returns true only if it is certain that clients cannot reach a TCP port of the host. */
     public static boolean closes(SortedMap<Address, Resource> resources, Address host, int port) {
         Resource resource = resources.get(host);
-        if (resource == null || !dependsOnOpenPorts(HostSpec.Stored.of(resource.spec()))) {
+        if (resource == null || !isOnlyBehindDriverFirewall(HostSpec.Stored.of(resource.spec()))) {
             return false;
         }
         boolean isShared = HostSpec.Stored.of(resource.spec()).driver().equals(SHARED_FIREWALL);
-        return resources.subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST)).values().stream()
-                .filter(other -> isShared || other.address().equals(host))
+        Collection<Resource> hostsOfFirewall = isShared
+                ? resources
+                        .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
+                        .values()
+                : List.of(resource);
+        return hostsOfFirewall.stream()
                 .noneMatch(other -> mayOpen(HostSpec.Stored.of(other.spec()).merged(), port));
     }
 
-    /** A host with security groups of the user's own, or without a public address, gets its clients in another way. */
-    private static boolean dependsOnOpenPorts(HostSpec.Stored host) {
+    /** Clients may reach a host in another way if it has the user's own security groups, or no public address. */
+    private static boolean isOnlyBehindDriverFirewall(HostSpec.Stored host) {
         Entries settings = host.merged();
-        return Drivers.named(host.driver()).settings().attribute(OPEN_PORTS).isPresent()
-                && Stream.of("security_groups", "extra_security_groups")
-                        .allMatch(name -> !OpaqueValues.containsUnknown(settings.get(name))
-                                && Values.itemsOf(settings, name).isEmpty())
-                && Stream.of("firewall", CloudAccess.PUBLIC_ADDRESS.name())
-                        .map(settings::get)
-                        .allMatch(value -> value instanceof Value.Nothing || value.equals(Values.bool(true)));
+        boolean driverCreatesFirewall =
+                Drivers.named(host.driver()).settings().attribute(OPEN_PORTS).isPresent();
+        return driverCreatesFirewall
+                && isKnownToBeEmpty(settings, "security_groups")
+                && isKnownToBeEmpty(settings, "extra_security_groups")
+                && isUnsetOrTrue(settings.get("firewall"))
+                && isUnsetOrTrue(settings.get(CloudAccess.PUBLIC_ADDRESS.name()));
+    }
+
+    private static boolean isKnownToBeEmpty(Entries settings, String name) {
+        return !OpaqueValues.containsUnknown(settings.get(name))
+                && Values.itemsOf(settings, name).isEmpty();
+    }
+
+    private static boolean isUnsetOrTrue(Value value) {
+        return value instanceof Value.Nothing || value.equals(Values.bool(true));
     }
 
     private static boolean mayOpen(Entries settings, int port) {
         return OpaqueValues.containsUnknown(settings.get(OPEN_PORTS))
-                || Values.itemsOf(settings, OPEN_PORTS).stream()
-                        .anyMatch(item -> Values.revealed(item) instanceof Value.Text(String text)
-                                && CloudPorts.parse(text)
-                                        .filter(ports -> ports.protocol().equals("tcp")
-                                                && ports.first() <= port
-                                                && port <= ports.last())
-                                        .isPresent());
+                || Values.itemsOf(settings, OPEN_PORTS).stream().anyMatch(entry -> coversTcpPort(entry, port));
+    }
+
+    private static boolean coversTcpPort(Value entry, int port) {
+        if (!(Values.revealed(entry) instanceof Value.Text(String text))) {
+            return false;
+        }
+        return CloudPorts.parse(text)
+                .filter(ports -> ports.protocol().equals("tcp") && ports.first() <= port && port <= ports.last())
+                .isPresent();
     }
 }

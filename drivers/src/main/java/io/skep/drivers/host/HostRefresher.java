@@ -82,16 +82,20 @@ record HostRefresher(MachineIdentity identity) {
         }
     }
 
-    /** skep replaces the key of a {@code cloud_init} before it installs an engine, so such a machine has none. */
+    /**
+     * Returns whether a machine still has the first host key, from its {@code cloud_init}. skep replaces that key
+     * before it installs an engine, so such a machine has not been set up.
+     */
     private static boolean hasKeyOfUserData(ReadContext context, RefreshTarget host, Entries outputs) {
-        return HostKeyStage.of(outputs) == HostKeyStage.FIRST
-                && host.stored()
-                        .filter(stored -> HostSpec.Stored.of(stored).hostKeyReplaced())
-                        .flatMap(BackingVm::of)
-                        .flatMap(BackingVm::cloudInit)
-                        .flatMap(cloudInit -> Values.textOf(context.outputs(cloudInit), "host_key"))
-                        .filter(key -> Values.textOf(outputs, "host_key").equals(Optional.of(key)))
-                        .isPresent();
+        if (HostKeyStage.of(outputs) != HostKeyStage.FIRST) {
+            return false;
+        }
+        Optional<String> keyOfUserData = host.stored()
+                .filter(stored -> HostSpec.Stored.of(stored).hostKeyReplaced())
+                .flatMap(BackingVm::of)
+                .flatMap(BackingVm::cloudInit)
+                .flatMap(cloudInit -> Values.textOf(context.outputs(cloudInit), "host_key"));
+        return keyOfUserData.isPresent() && keyOfUserData.equals(Values.textOf(outputs, "host_key"));
     }
 
     Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {

@@ -14,7 +14,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
-/** Gives a size to a host whose block leaves it to a {@link DefaultSize}. */
+/** Chooses the machine size of a host whose driver block names none. See {@link DefaultSize}. */
 final class HostSize {
 
     private HostSize() {}
@@ -27,16 +27,15 @@ final class HostSize {
                 || !(spec.settings().get(driver.sizeSetting()) instanceof Value.Nothing)) {
             return Entries.NONE;
         }
-        Optional<String> previous = (observed instanceof Observed.Present present
-                        ? Optional.of(present.values())
-                        : target.stored())
+        Optional<Entries> lastKnown =
+                observed instanceof Observed.Present present ? Optional.of(present.values()) : target.stored();
+        Optional<String> previous = lastKnown
                 .map(HostSpec.Stored::of)
                 .filter(machine -> machine.driver().equals(spec.driver()))
                 .flatMap(machine -> Values.textOf(machine.settings(), driver.sizeSetting()));
-        // Another size would replace a machine that exists, or that only cannot be read now.
-        String size = previous.isPresent() && !(observed instanceof Observed.Absent)
-                ? previous.get()
-                : choose(driver, Site.of(context, spec.knownSettings()), previous);
+        // A machine that may still exist keeps its size, because another size would replace it.
+        boolean keepsSize = previous.isPresent() && !(observed instanceof Observed.Absent);
+        String size = keepsSize ? previous.get() : choose(driver, Site.of(context, spec.knownSettings()), previous);
         return Entries.NONE.with("settings", Entries.NONE.with(driver.sizeSetting(), Values.text(size)));
     }
 
@@ -44,7 +43,7 @@ final class HostSize {
         try {
             return driver.chooseSize(site, previous);
         } catch (RemoteException | UserError e) {
-            // A plan needs no credentials. The account check asks the same of the cloud, and reports why it cannot.
+            // Planning must work without credentials. The account check meets the same failure, and reports it.
             return previous.orElseGet(driver::usualSize);
         }
     }

@@ -15,7 +15,9 @@ import java.util.Optional;
  */
 record NewHost(Address address, HostSpec spec, Optional<HostSpec> predecessor) {
 
-    /** Returns the new hosts among some hosts' changes. One that is only completed has its machine already. */
+    /**
+     * Returns the hosts that get a new machine. A host whose interrupted creation is resumed has its machine already.
+     */
     static List<NewHost> among(List<Change> changes) {
         Map<String, HostSpec> deletedByName = new HashMap<>();
         for (Change change : changes) {

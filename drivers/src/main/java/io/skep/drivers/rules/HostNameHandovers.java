@@ -16,8 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Destroys a machine before another is created under its name, as when a counted list of names loses an element. A driver finds its
- * machines by name, so the two cannot exist together.
+ * Deletes a machine before another one is created under the same name. A driver finds its machines by name, so the two
+ * cannot exist together.
+ *
+ * <p>This happens, for example, if hosts take their names from a list by {@code count.index}, and the list loses its
+ * first element.
  */
 public final class HostNameHandovers implements OrderRule {
 
@@ -30,7 +33,7 @@ public final class HostNameHandovers implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Handover handover :
                 Handover.of(graph, context, context.addresses(Kinds.HOST), HostNameHandovers::claims)) {
-            // A server that skep only lets go of keeps its name, and RenamedHosts checks who takes it.
+            // An existing server is not deleted, so it frees no name. RenamedHosts checks that case.
             if (handover.release().has(Effect.DeletesMachine.class)) {
                 graph.require(handover.taking(), handover.release());
             }
@@ -38,6 +41,7 @@ public final class HostNameHandovers implements OrderRule {
         return List.of();
     }
 
+    /** Returns the machine's name, qualified by its driver. A provider's VM is not found by name, so it claims none. */
     private static Set<String> claims(Address host, Entries values) {
         Optional<String> name = HostOutputs.of(values).name();
         return name.isEmpty() || BackingVm.of(values).isPresent()

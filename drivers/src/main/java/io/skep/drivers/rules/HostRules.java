@@ -8,7 +8,7 @@ public final class HostRules {
 
     private HostRules() {}
 
-    /** Returns the rules. The planner runs them by their stages. */
+    /** Returns the rules, in no particular order. The planner sorts them by {@link OrderRule.Stage}. */
     public static List<OrderRule> all() {
         return List.of(
                 new DistinctHosts(),

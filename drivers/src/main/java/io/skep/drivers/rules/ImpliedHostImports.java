@@ -8,8 +8,8 @@ import io.skep.plans.resource.Kinds;
 import java.util.TreeMap;
 
 /**
- * Imports the host of a provider's VM with its engine or its node. A host that was only created on that VM would not count as
- * running, so nothing would drain its node before the same plan restarts the VM.
+ * Adds an import for a host on a provider's VM, if the topology imports that host's engine or node. Otherwise the plan
+ * would treat the host as new, and could restart the VM without draining its node.
  */
 public final class ImpliedHostImports {
     private ImpliedHostImports() {}

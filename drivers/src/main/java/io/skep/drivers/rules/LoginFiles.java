@@ -43,9 +43,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the files by which skep logs in to running machines, where a provider's resource writes or removes them. A file is written
- * before the work on the hosts, and removed after it. A plan that takes one away from a machine that needs it is refused if that is
- * certain to lock skep out, or if the host was taken over.
+ * Protects the files that skep logs in with, if a provider's resource manages them. The usual case is a {@code
+ * local_sensitive_file} that holds the SSH key.
+ *
+ * <ul>
+ *   <li>The step that writes such a file comes before any work on the hosts. The step that removes it comes after that
+ *       work.
+ *   <li>A plan that changes or removes a file while a running machine still needs it gets a warning. It is refused if
+ *       it would certainly lock skep out, or if the host was taken over from Terraform.
+ * </ul>
  */
 public final class LoginFiles implements OrderRule {
     private static final int MAX_LISTED = 3;
@@ -53,7 +59,10 @@ public final class LoginFiles implements OrderRule {
     private static final String KNOWN_HOSTS = "known_hosts";
     private static final List<String> SETTINGS = List.of(KEY, "certificate", LocalPaths.EXTRA_KEYS, KNOWN_HOSTS);
 
-    /** The login files of the topology's hosts that exist. A provider overwrites one that it does not know. */
+    /**
+     * The login files that exist on this machine. They are read because a provider may overwrite a file that is not in
+     * the state.
+     */
     private record OnDisk(LocalPaths paths, Map<Path, WrittenFile> files) {}
 
     /** What a plan does to a machine's login, from the least harm to the most. */
@@ -77,7 +86,7 @@ public final class LoginFiles implements OrderRule {
                     scope.desired().apply(Kinds.HOST).entrySet()) {
                 List<Entries> hops = new ArrayList<>(declaredHops(host.getValue()));
                 hops.add(context.outputs(host.getKey()));
-                for (Path file : named(hops, SETTINGS, paths)) {
+                for (Path file : filesNamedBy(hops, SETTINGS, paths)) {
                     if (!files.containsKey(file) && Files.isRegularFile(file) && Files.isReadable(file)) {
                         files.put(file, read(file));
                     }
@@ -98,7 +107,7 @@ public final class LoginFiles implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        // Without a refresh, paths still compare among themselves.
+        // Without a refresh there is no survey, but the plan's own paths can still be compared with each other.
         OnDisk disk = context.survey(OnDisk.class).orElseGet(() -> new OnDisk(new LocalPaths(Path.of("")), Map.of()));
         FileChanges changes = FileChanges.in(graph, context, disk.paths());
         return changes.removals().isEmpty() && changes.writes().isEmpty()
@@ -113,12 +122,13 @@ public final class LoginFiles implements OrderRule {
                 .orElse(List.of());
     }
 
+    /** Returns an error for each login file that an unreachable host needs, and that this plan has yet to write. */
     private static List<Diagnostic> missingFiles(PlanContext context, OnDisk disk, Predicate<Address> hosts) {
         Set<Path> needed = context.addresses(Kinds.HOST).stream()
                 .filter(hosts)
                 .filter(host -> context.observed(host.engine()) instanceof Observed.Unreachable)
                 .flatMap(host -> Stream.concat(Stream.of(host), HostRoute.of(context, host).jumpHost().stream()))
-                .flatMap(host -> named(HostRoute.of(context, host).hops(), SETTINGS, disk.paths()).stream())
+                .flatMap(host -> filesNamedBy(HostRoute.of(context, host).hops(), SETTINGS, disk.paths()).stream())
                 .filter(file -> !disk.files().containsKey(file))
                 .collect(Collectors.toSet());
         List<Diagnostic> errors = new ArrayList<>();
@@ -150,7 +160,7 @@ public final class LoginFiles implements OrderRule {
                 .toList();
     }
 
-    private static SortedSet<Path> named(List<Entries> hops, List<String> settings, LocalPaths paths) {
+    private static SortedSet<Path> filesNamedBy(List<Entries> hops, List<String> settings, LocalPaths paths) {
         return hops.stream()
                 .flatMap(hop -> settings.stream().map(hop::get))
                 .flatMap(OpaqueValues::texts)
@@ -158,6 +168,7 @@ public final class LoginFiles implements OrderRule {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The ordering and the checks for one plan that writes or removes files. */
     private record Run(StepGraph graph, PlanContext context, OnDisk disk, FileChanges changes) {
 
         List<Diagnostic> apply() {
@@ -171,13 +182,7 @@ public final class LoginFiles implements OrderRule {
             }
             all.addAll(users.keySet());
             all.forEach(file -> changes.writeOf(file).ifPresent(this::writeFirst));
-            // No drain can be planned for a node that does not answer, but it goes on serving.
-            List<Diagnostic> diagnostics = new ArrayList<>(missingFiles(
-                    context,
-                    disk,
-                    host -> context.isStored(host.node())
-                            && context.desiredAddresses(Kinds.HOST).contains(host)
-                            && context.interruptsProvidedMachine(host)));
+            List<Diagnostic> diagnostics = new ArrayList<>(missingFiles(context, disk, this::needsDrain));
             users.forEach((file, hosts) -> {
                 changes.removalOf(file)
                         .filter(_ -> rewriteOf(file).isEmpty())
@@ -187,14 +192,22 @@ public final class LoginFiles implements OrderRule {
             return diagnostics;
         }
 
+        /** Such a node goes on serving even if skep cannot log in to it, so its VM must not change without a drain. */
+        private boolean needsDrain(Address host) {
+            return context.isStored(host.node())
+                    && context.desiredAddresses(Kinds.HOST).contains(host)
+                    && context.interruptsProvidedMachine(host);
+        }
+
+        /** Returns the files that the login to a host's present machine uses. */
         private SortedSet<Path> inUse(Address host, List<String> settings) {
             return context.isStored(host) || context.observed(host.engine()) instanceof Observed.Present
-                    ? named(HostRoute.of(context, host).hops(), settings, disk.paths())
+                    ? filesNamedBy(HostRoute.of(context, host).hops(), settings, disk.paths())
                     : new TreeSet<>();
         }
 
         private SortedSet<Path> declared(Address host) {
-            return named(declaredHops(context.spec(host).orElse(Entries.NONE)), SETTINGS, disk.paths());
+            return filesNamedBy(declaredHops(context.spec(host).orElse(Entries.NONE)), SETTINGS, disk.paths());
         }
 
         private void writeFirst(Touch write) {
@@ -217,7 +230,10 @@ public final class LoginFiles implements OrderRule {
                     .forEach(node -> graph.prefer(removal.step(), node));
         }
 
-        /** Returns the write that leaves a file in place. With create_before_destroy, the old object takes the new file along. */
+        /**
+         * Returns the step that writes the file for good. With {@code create_before_destroy} there is none, because
+         * destroying the old object then deletes the new file.
+         */
         private Optional<Touch> rewriteOf(Path file) {
             return changes.writeOf(file)
                     .filter(write -> changes.removalOf(file).stream()
@@ -268,29 +284,37 @@ public final class LoginFiles implements OrderRule {
                             : HostWarnings.LOGIN_FILE_CHANGED.insteadOf(error, concerned));
         }
 
+        /** Judges what the change of a file does to the login to one host. */
         private Harm harm(WrittenFile former, Address host) {
             Optional<WrittenFile> next = rewriteOf(former.path()).map(Touch::file);
             boolean isKnownHosts = inUse(host, List.of(KNOWN_HOSTS)).contains(former.path());
-            if (next.isPresent()
-                    ? next.get().hasContentOf(former) || (isKnownHosts && keepsLines(former, next.get(), host))
-                    : canDoWithout(former, host)) {
+            boolean stillWorks = next.isPresent()
+                    && (next.get().hasContentOf(former) || (isKnownHosts && keepsLines(former, next.get(), host)));
+            if (stillWorks || (next.isEmpty() && canDoWithout(former, host))) {
                 return Harm.NONE;
             }
+
             Change change = context.change(host);
-            boolean ends = change instanceof Change.Replace || change instanceof Change.Delete;
-            if (change instanceof Change.Forget || (ends && next.isPresent() && !isUsedBeforeItEnds(host))) {
+            boolean machineEnds = change instanceof Change.Replace || change instanceof Change.Delete;
+            boolean onlySuccessorNeedsFile = machineEnds && next.isPresent() && !isUsedBeforeItEnds(host);
+            if (change instanceof Change.Forget || onlySuccessorNeedsFile) {
                 return Harm.NONE;
             }
-            boolean isUnknown = next.filter(WrittenFile::isUnknown).isPresent();
-            if (isKnownHosts && isUnknown && !ends) {
+
+            boolean contentIsUnknown = next.filter(WrittenFile::isUnknown).isPresent();
+            if (isKnownHosts && contentIsUnknown && !machineEnds) {
                 return Harm.POSSIBLE; // A list that grows with the hosts will probably have this one again.
             }
-            // A machine that stays may admit a key that exists already, or get it by an update.
-            boolean isCertain = isOnlyLogin(former.path(), host)
-                    && (ends || (change instanceof Change.NoOp && (next.isEmpty() || isUnknown)));
-            return isCertain || TakenOver.host(context, host) ? Harm.REFUSED : Harm.POSSIBLE;
+            // A machine that stays may already admit a key that exists, or may get the new key by an update.
+            boolean cannotAdmitNewKey = change instanceof Change.NoOp && (next.isEmpty() || contentIsUnknown);
+            boolean isLockedOut = isOnlyLogin(former.path(), host) && (machineEnds || cannotAdmitNewKey);
+            return isLockedOut || TakenOver.host(context, host) ? Harm.REFUSED : Harm.POSSIBLE;
         }
 
+        /**
+         * Returns whether skep logs in to a machine before deleting it: to drain its node, or to reach a host behind
+         * it.
+         */
         private boolean isUsedBeforeItEnds(Address host) {
             return context.isStored(host.node())
                     || context.addresses(Kinds.HOST).stream()
@@ -339,13 +363,17 @@ public final class LoginFiles implements OrderRule {
                     .allMatch(kept::contains);
         }
 
+        /** Returns whether the file is the only credential for the host, or for one of its jump hosts. */
         private boolean isOnlyLogin(Path file, Address host) {
             return HostRoute.of(context, host).hops().stream()
-                    .anyMatch(hop ->
-                            named(List.of(hop), List.of(KEY), disk.paths()).contains(file)
-                                    && Stream.of(LocalPaths.EXTRA_KEYS, "agent", "password", "fallback_keys")
-                                            .map(hop::get)
-                                            .allMatch(Value.NOTHING::equals));
+                    .filter(hop -> filesNamedBy(List.of(hop), List.of(KEY), disk.paths())
+                            .contains(file))
+                    .anyMatch(hop -> !hasOtherCredentials(hop));
+        }
+
+        private static boolean hasOtherCredentials(Entries hop) {
+            return Stream.of(LocalPaths.EXTRA_KEYS, "agent", "password", "fallback_keys")
+                    .anyMatch(setting -> !hop.get(setting).equals(Value.NOTHING));
         }
     }
 }

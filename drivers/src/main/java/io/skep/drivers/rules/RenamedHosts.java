@@ -21,8 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds a machine that one host takes before another has given it up, as after a rename without a {@code moved} block, or when a
- * list of addresses shifts. The new host finds everything in place, and destroying the old one then takes it away.
+ * Detects a plan that gives a machine to one host while it destroys another host on the same machine.
+ *
+ * <p>For example, the user renames {@code host "a"} to {@code host "b"} without a {@code moved} block. The plan creates
+ * {@code host.b}, which finds the engine and the node in place. It then destroys {@code host.a}, which removes them. A
+ * shifted list of addresses has the same effect.
  */
 public final class RenamedHosts implements OrderRule {
     private record NodeOutputs(Optional<String> nodeId) {}
@@ -46,15 +49,14 @@ public final class RenamedHosts implements OrderRule {
         }
         List<Diagnostic> problems = new ArrayList<>();
         for (Address host : context.addresses(Kinds.HOST)) {
-            if ((context.change(host) instanceof Change.Delete || isReplaced(context, host))
+            boolean isDestroyed = context.change(host) instanceof Change.Delete || isReplaced(context, host);
+            if (isDestroyed
                     && context.observed(host) instanceof Observed.Present(Entries values, Entries _)
-                    && BackingVm.of(values)
-                            .filter(vm -> vm.isDestroyed(context))
-                            .isEmpty()) {
+                    && !losesItsVm(context, values)) {
                 nodeId(context, host)
                         .map(byNode::get)
                         .or(() -> location(values).map(byLocation::get))
-                        .filter(successor -> !successor.equals(host) && !follows(graph, successor, host))
+                        .filter(successor -> !successor.equals(host) && !joinsAfterLeave(graph, successor, host))
                         .ifPresent(successor -> problems.add(problem(context, host, values, successor)));
             }
         }
@@ -97,8 +99,11 @@ public final class RenamedHosts implements OrderRule {
         return taken.isPresent() && taken.equals(context.valuesBefore(successor).flatMap(RenamedHosts::location));
     }
 
-    /** Returns whether a node joins only after another's steps, which then have left the machine. */
-    private static boolean follows(StepGraph graph, Address successor, Address host) {
+    /**
+     * Returns whether the successor's node joins only after the old host's node has left, which makes the handover
+     * safe.
+     */
+    private static boolean joinsAfterLeave(StepGraph graph, Address successor, Address host) {
         List<Node> joining = graph.steps(successor.node());
         List<Node> leaving = graph.steps(host.node());
         return !joining.isEmpty() && !leaving.isEmpty() && graph.comesAfter(joining.getFirst(), leaving.getLast());
@@ -116,5 +121,9 @@ public final class RenamedHosts implements OrderRule {
         return context.observed(host.node()) instanceof Observed.Present present
                 ? NODE.read(present.outputs()).nodeId().filter(id -> !id.isEmpty())
                 : Optional.empty();
+    }
+
+    private static boolean losesItsVm(PlanContext context, Entries host) {
+        return BackingVm.of(host).filter(vm -> vm.isDestroyed(context)).isPresent();
     }
 }

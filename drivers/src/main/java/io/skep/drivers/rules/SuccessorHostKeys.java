@@ -96,8 +96,11 @@ public final class SuccessorHostKeys implements PlanCheck {
             if (suppliesKey(vm.orElseThrow())) {
                 checkUserData(context, host, vm.orElseThrow(), created).ifPresent(diagnostics::add);
             } else if (!namesKey(access)) {
-                (created.stream().anyMatch(resource -> replacesForeign(context, resource)) ? refused : doubtful)
-                        .add(host);
+                if (created.stream().anyMatch(resource -> replacesForeign(context, resource))) {
+                    refused.add(host);
+                } else {
+                    doubtful.add(host);
+                }
             } else if (keepsLiteralKey(context, host, access, created)) {
                 doubtful.add(host);
             }
@@ -141,36 +144,52 @@ public final class SuccessorHostKeys implements PlanCheck {
         return KEY_SETTINGS.stream().anyMatch(name -> !(access.get(name) instanceof Value.Nothing));
     }
 
+    /** Returns whether the plan replaces an object that skep did not create. */
     private static boolean replacesForeign(PlanContext context, Address resource) {
         return context.change(resource) instanceof Change.Replace
                 && ProviderObject.creationOf(context.storedOutputs(resource)).isEmpty();
     }
 
-    /** A key that comes from a resource which the VM also depends on is probably installed by its user data. */
+    /**
+     * Returns whether a replaced host keeps the old machine's {@code host_key}, with no sign that the new VM gets that
+     * key. Such a sign is a resource that both the host and the VM depend on, because the VM's user data probably
+     * installs its key.
+     */
     private static boolean keepsLiteralKey(PlanContext context, Address host, Entries access, List<Address> created) {
-        return context.change(host) instanceof Change.Replace replace
-                && KEY_SETTINGS.stream()
-                        .allMatch(name -> !OpaqueValues.containsUnknown(access.get(name))
-                                && access.get(name)
-                                        .equals(HostSpec.Stored.of(replace.before())
-                                                .access()
-                                                .get(name)))
-                && context.dependencies(host).stream()
-                        .filter(source -> Kinds.isProviderResource(source.kind()) || source.is(Kinds.CLOUD_INIT))
-                        .filter(source -> !created.contains(source))
-                        .noneMatch(source -> dependOn(context, created, source));
+        if (!(context.change(host) instanceof Change.Replace replace)) {
+            return false;
+        }
+        Entries formerAccess = HostSpec.Stored.of(replace.before()).access();
+        boolean keyIsUnchanged = KEY_SETTINGS.stream()
+                .allMatch(name -> !OpaqueValues.containsUnknown(access.get(name))
+                        && access.get(name).equals(formerAccess.get(name)));
+        boolean sharesSourceWithVm = context.dependencies(host).stream()
+                .filter(source -> Kinds.isProviderResource(source.kind()) || source.is(Kinds.CLOUD_INIT))
+                .filter(source -> !created.contains(source))
+                .anyMatch(source -> dependOn(context, created, source));
+        return keyIsUnchanged && !sharesSourceWithVm;
     }
 
-    /** If the part that holds the user data stays, so does the host key that skep has put in place of the first. */
+    /** Returns the resource of a machine that uses the {@code cloud_init} itself, and not through another of its resources. */
+    private static Optional<Address> userDataHolder(PlanContext context, BackingVm vm, Address cloudInit) {
+        List<Address> users = vm.resources().stream()
+                .filter(resource -> dependOn(context, List.of(resource), cloudInit))
+                .toList();
+        for (Address user : users) {
+            if (users.stream().noneMatch(other -> dependOn(context, List.of(user), other))) {
+                return Optional.of(user);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Refuses to replace a machine without the part that holds its user data, such as the boot disk. That part would
+     * keep the present host key, while skep expects the first key of the {@code cloud_init}.
+     */
     private static Optional<Diagnostic> checkUserData(
             PlanContext context, Address host, BackingVm vm, List<Address> created) {
-        Optional<Address> holder = vm.cloudInit()
-                .flatMap(cloudInit -> vm.resources().stream()
-                        .filter(resource -> dependOn(context, List.of(resource), cloudInit))
-                        .filter(resource -> vm.resources().stream()
-                                .noneMatch(other -> dependOn(context, List.of(resource), other)
-                                        && dependOn(context, List.of(other), cloudInit)))
-                        .findFirst());
+        Optional<Address> holder = vm.cloudInit().flatMap(cloudInit -> userDataHolder(context, vm, cloudInit));
         return holder.filter(resource -> !created.contains(resource) && context.change(host) instanceof Change.Replace)
                 .map(resource -> Diagnostic.error(
                                 "Host key of the new VM would be unknown",

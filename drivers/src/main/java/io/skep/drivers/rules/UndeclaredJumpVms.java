@@ -7,7 +7,6 @@ import io.skep.plans.core.model.HostRoute;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.provider.object.ProviderObject;
@@ -21,11 +20,15 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Guards a provider's VM that a {@code jump} block names only by its address, so that skep could not follow it to a successor. */
+/**
+ * Reports a plan that replaces or destroys a VM which other hosts use as their jump host, through {@code jump { address
+ * = ... }}. skep knows such a jump host only by its address, so it would lose its route to the hosts behind it.
+ */
 public final class UndeclaredJumpVms implements OrderRule {
     private static final int MAX_LISTED = 3;
 
@@ -47,38 +50,44 @@ public final class UndeclaredJumpVms implements OrderRule {
         List<Diagnostic> diagnostics = new ArrayList<>();
         hostsByJump.forEach((jump, hosts) -> {
             for (Address vm : context.providerResources()) {
-                if ((context.change(vm) instanceof Change.Replace || context.change(vm) instanceof Change.Delete)
-                        && context.observed(vm) instanceof Observed.Present(Entries _, Entries outputs)
-                        && ObjectAddress.isVmAt(jump, vm, ProviderObject.attributes(outputs))) {
-                    List<Address> cutOff = new ArrayList<>();
-                    for (Address host : hosts) {
-                        if (!leavesFirst(graph, context, host, jump, vm)) {
-                            cutOff.add(host);
-                        }
-                    }
-                    if (!cutOff.isEmpty()) {
-                        diagnostics.add(report(context, vm, jump, cutOff));
-                    }
+                if (isDestroyedVmAt(jump, vm, context)) {
+                    protect(graph, context, vm, jump, hosts).ifPresent(diagnostics::add);
                 }
             }
         });
         return diagnostics;
     }
 
-    /** Makes the VM wait for a host that the plan removes, or takes to another jump host. Returns whether the host is such. */
-    private static boolean leavesFirst(StepGraph graph, PlanContext context, Address host, String jump, Address vm) {
-        List<Node> steps = graph.steps(host);
+    private static boolean isDestroyedVmAt(String jump, Address vm, PlanContext context) {
+        return (context.change(vm) instanceof Change.Replace || context.change(vm) instanceof Change.Delete)
+                && context.observed(vm) instanceof Observed.Present(Entries _, Entries outputs)
+                && ObjectAddress.isVmAt(jump, vm, ProviderObject.attributes(outputs));
+    }
+
+    /** Makes the VM wait for the hosts that stop using it, and reports the hosts that would be cut off. */
+    private static Optional<Diagnostic> protect(
+            StepGraph graph, PlanContext context, Address vm, String jump, List<Address> hosts) {
+        List<Address> cutOff = new ArrayList<>();
+        for (Address host : hosts) {
+            if (stopsUsingJump(graph, context, host, jump, vm)) {
+                graph.preferAll(graph.steps(vm), graph.steps(host).getLast());
+            } else {
+                cutOff.add(host);
+            }
+        }
+        return cutOff.isEmpty() ? Optional.empty() : Optional.of(report(context, vm, jump, cutOff));
+    }
+
+    /** Returns whether the plan removes a host, or gives it another route. */
+    private static boolean stopsUsingJump(StepGraph graph, PlanContext context, Address host, String jump, Address vm) {
         boolean isRemoved =
                 context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Forget;
         Value route = HostSpec.Stored.of(context.spec(host).orElse(Entries.NONE))
                 .access()
                 .get("jump");
         boolean isRerouted = context.change(vm) instanceof Change.Delete
-                && !steps.isEmpty()
+                && !graph.steps(host).isEmpty()
                 && OpaqueValues.texts(route).noneMatch(jump::equals);
-        if (isRemoved || isRerouted) {
-            graph.preferAll(graph.steps(vm), steps.getLast());
-        }
         return isRemoved || isRerouted;
     }
 

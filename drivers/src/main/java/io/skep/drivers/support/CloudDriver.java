@@ -3,7 +3,9 @@ package io.skep.drivers.support;
 import io.skep.drivers.Driver;
 import java.util.Set;
 
-/** A driver for a cloud's API. It answers, from its constructor's arguments, the questions that every such driver is asked. */
+/**
+ * The base class of the drivers for cloud APIs. It implements the {@link Driver} methods that only return a constant.
+ */
 public abstract class CloudDriver implements Driver {
 
     /** A way in which clouds differ. */

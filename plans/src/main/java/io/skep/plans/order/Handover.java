@@ -21,8 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Something that one resource gives up and another takes in the same plan, such as a name or a port. The second cannot be created while
- * the first exists, or would be destroyed along with it.
+ * A pair of steps that must run in order, because one resource gives up something that another resource takes.
+ *
+ * <p>That something is a <em>claim</em>, such as a name or a port, written as any string. If a plan removes {@code
+ * service.old} and adds {@code service.new}, and both claim port 80, the removal must come first. Otherwise the new
+ * resource could not be created, or would be destroyed along with the old one.
  *
  * @param release the step after which the first resource is gone
  * @param taking the step that creates or changes the second
@@ -51,24 +54,36 @@ public record Handover(Node release, Node taking) {
             Function<Change, Set<String>> givenUp,
             Function<Change, Set<String>> taken) {
         List<Change> changes = resources.stream().map(context::change).toList();
-        Map<String, List<Node>> releases = new HashMap<>();
-        for (Change change : changes) {
-            releaseOf(graph, change)
-                    .ifPresent(release -> givenUp.apply(change)
-                            .forEach(claim -> releases.computeIfAbsent(claim, _ -> new ArrayList<>())
-                                    .add(release)));
+        Map<String, List<Node>> releases = releasesByClaim(graph, changes, givenUp);
+        if (releases.isEmpty()) {
+            return List.of();
         }
+
         List<Handover> handovers = new ArrayList<>();
-        for (Change change : releases.isEmpty() ? List.<Change>of() : changes) {
-            if (change.builds()) {
-                new TreeSet<>(taken.apply(change))
-                        .stream()
-                                .flatMap(claim -> releases.getOrDefault(claim, List.of()).stream())
-                                .filter(release -> !release.step().address().equals(change.address()))
-                                .forEach(release -> handovers.add(new Handover(release, takingOf(graph, change))));
+        for (Change change : changes.stream().filter(Change::builds).toList()) {
+            for (String claim : new TreeSet<>(taken.apply(change))) {
+                for (Node release : releases.getOrDefault(claim, List.of())) {
+                    if (!release.step().address().equals(change.address())) {
+                        handovers.add(new Handover(release, takingOf(graph, change)));
+                    }
+                }
             }
         }
         return handovers;
+    }
+
+    private static Map<String, List<Node>> releasesByClaim(
+            StepGraph graph, List<Change> changes, Function<Change, Set<String>> givenUp) {
+        Map<String, List<Node>> releases = new HashMap<>();
+        for (Change change : changes) {
+            Optional<Node> release = releaseOf(graph, change);
+            if (release.isPresent()) {
+                for (String claim : givenUp.apply(change)) {
+                    releases.computeIfAbsent(claim, _ -> new ArrayList<>()).add(release.get());
+                }
+            }
+        }
+        return releases;
     }
 
     /** Returns a resource's attributes before a change, unless it creates the resource or leaves it alone. */
@@ -107,6 +122,7 @@ public record Handover(Node release, Node taking) {
         return claims.stream().filter(claim -> !others.contains(claim)).collect(Collectors.toSet());
     }
 
+    /** Returns the step after which the old object is gone, if the change deletes or replaces it. */
     private static Optional<Node> releaseOf(StepGraph graph, Change change) {
         List<Node> steps = graph.steps(change.address());
         if (change instanceof Change.Delete && !steps.isEmpty()) {

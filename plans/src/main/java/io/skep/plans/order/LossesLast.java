@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Guarantee 22: what is lost for good goes after everything that the plan creates or changes, unless one of those steps waits for it.
+ * Orders irreversible steps, such as erasing a volume or deleting a machine, after everything that the plan creates or
+ * changes (guarantee 22). If an earlier step fails, nothing is lost yet.
  *
- * <p>For example, a plan that drops {@code volume.old} and adds {@code service.new} erases the volume only once the service runs. A host
- * that is replaced loses its machine earlier, because its successor waits for that.
+ * <p>For example, a plan that drops {@code volume.old} and adds {@code service.new} erases the volume only once the
+ * service runs. The exception is a loss that another step waits for: a replaced host loses its machine early, because
+ * its successor needs that.
  */
 public final class LossesLast implements OrderRule {
 
@@ -26,26 +28,33 @@ public final class LossesLast implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        List<Node> building = graph.steps().stream()
-                .filter(node -> context.change(node.step().address()).builds())
-                .toList();
-        Predicate<Node> isAwaited = graph.awaitedBy(building);
-        List<Node> lastBuilding = building.stream().filter(isAwaited.negate()).toList();
+        Predicate<Node> builds = node -> context.change(node.step().address()).builds();
+        List<Node> building = graph.steps().stream().filter(builds).toList();
+        Predicate<Node> isNotAwaited = graph.awaitedBy(building).negate();
+        List<Node> lastBuilding = building.stream().filter(isNotAwaited).toList();
         List<Node> losses = graph.steps().stream()
-                .filter(node ->
-                        node.isLoss() && !context.change(node.step().address()).builds())
-                .filter(isAwaited.negate())
+                .filter(Node::isLoss)
+                .filter(builds.negate())
+                .filter(isNotAwaited)
                 .toList();
+
         if ((long) losses.size() * lastBuilding.size() <= MAX_EDGES) {
             lastBuilding.forEach(step -> graph.preferAll(losses, step));
         } else {
-            Node first = losses.stream()
-                    .filter(loss -> losses.stream().noneMatch(graph.awaitedBy(List.of(loss))))
-                    .findFirst()
-                    .orElseThrow();
+            Node first = firstOf(losses, graph);
             lastBuilding.forEach(step -> graph.prefer(first, step));
             graph.preferAll(losses, first);
         }
         return List.of();
+    }
+
+    /** Returns a loss that waits for none of the others. */
+    private static Node firstOf(List<Node> losses, StepGraph graph) {
+        for (Node loss : losses) {
+            if (losses.stream().noneMatch(graph.awaitedBy(List.of(loss)))) {
+                return loss;
+            }
+        }
+        throw new IllegalStateException("the losses wait for each other");
     }
 }

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The locked providers of a topology, as far as an earlier run has cached their schemas. It starts and unpacks none. */
+/**
+ * Gives the schemas of a topology's providers from the cache that an earlier run has filled. It starts no provider, so
+ * the language server can use it.
+ */
 public final class CachedProviders implements Providers {
     private final Path directory;
     private final Map<String, String> environment;

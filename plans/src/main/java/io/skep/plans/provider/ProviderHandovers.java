@@ -49,11 +49,17 @@ public final class ProviderHandovers implements OrderRule {
         return List.of();
     }
 
+    /**
+     * Returns the claims that a change frees: the object's name and, if the object is deleted, its block and its type.
+     */
     private static Set<String> givenUp(Change change, PlanContext context) {
         Address address = change.address();
         Optional<String> name = nameIn(Handover.before(change), address);
         Set<String> claims = new HashSet<>();
-        name.filter(_ -> !name.equals(nameIn(Handover.after(change), address))).ifPresent(claims::add);
+        boolean keepsName = name.equals(nameIn(Handover.after(change), address));
+        if (!keepsName) {
+            name.ifPresent(claims::add);
+        }
         if (change instanceof Change.Delete && !address.isDeposed() && mayConflictWithoutName(address, context)) {
             claims.add(address.block().toString());
             claims.add(address.kind());
@@ -61,6 +67,7 @@ public final class ProviderHandovers implements OrderRule {
         return claims;
     }
 
+    /** Returns the claim that a change needs: a new name, its counted block or its type, for the three cases above. */
     private static Set<String> taken(Change change, PlanContext context) {
         Address address = change.address();
         Optional<String> name = nameIn(Handover.after(change), address);

@@ -35,7 +35,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates, checks and shows the plans of a session. A plan that it returns holds every warning that its reader gets. */
+/**
+ * Makes the plans of a command, runs the checks that follow planning, and shows the result. Those checks cover the
+ * state's backend, a Terraform state beside the topology, the policies and the cloud accounts. Their warnings are
+ * stored in the plan, so that every view of the plan shows the same ones.
+ */
 public final class SessionPlanner {
     private final CommandSession session;
     private final RejectionTracker rejectionTracker;
@@ -83,27 +87,25 @@ public final class SessionPlanner {
         OperationContext context = context(loaded.resolver());
         PlanResult result = new PlanOperation(context).run(topology, options, session::keepRefresh);
         priorOutputs = result.priorOutputs();
-        List<Diagnostic> ofChecks = new ArrayList<>(context.store().warnings());
-        if (options.isDestroy()
-                && result.plan()
-                        .filter(plan -> plan.serial() == 0 && plan.isEmpty())
-                        .isPresent()) {
-            ofChecks.addAll(new EmptyStateGuard(
-                            context, result.topology(), session.skep().invocation())
-                    .check(result.plan().orElseThrow()));
+        List<Diagnostic> checkResults = new ArrayList<>(context.store().warnings());
+        Optional<Plan> ofEmptyState = result.plan().filter(plan -> plan.serial() == 0 && plan.isEmpty());
+        if (options.isDestroy() && ofEmptyState.isPresent()) {
+            EmptyStateGuard guard = new EmptyStateGuard(
+                    context, result.topology(), session.skep().invocation());
+            checkResults.addAll(guard.check(ofEmptyState.get()));
         }
         try {
             result.plan().ifPresent(session::requireKeys);
         } catch (UserError e) {
             // The store's warnings may say why the keys are missing.
-            session.reporter().diagnostics(ofChecks, loaded.sources());
+            session.reporter().diagnostics(checkResults, loaded.sources());
             throw e;
         }
-        ofChecks.addAll(TerraformStateCheck.in(
-                        session.skep().directory(), session.skep().workspace())
-                .check(result, () -> session.store().load()));
-        result.plan().ifPresent(plan -> ofChecks.addAll(checkLoopbackPorts(plan, loaded)));
-        return complete(result, loaded, options, ofChecks);
+        TerraformStateCheck terraform = TerraformStateCheck.in(
+                session.skep().directory(), session.skep().workspace());
+        checkResults.addAll(terraform.check(result, () -> session.store().load()));
+        result.plan().ifPresent(plan -> checkResults.addAll(checkLoopbackPorts(plan, loaded)));
+        return complete(result, loaded, options, checkResults);
     }
 
     private List<Diagnostic> checkLoopbackPorts(Plan plan, LoadedTopology loaded) {
@@ -125,11 +127,11 @@ public final class SessionPlanner {
 
     /** Checks the policies, and then either adds all warnings to the plan, or reports them with the errors. */
     private Optional<Plan> complete(
-            PlanResult result, LoadedTopology loaded, PlanOptions options, List<Diagnostic> ofChecks) {
+            PlanResult result, LoadedTopology loaded, PlanOptions options, List<Diagnostic> checkResults) {
         plannedTopology = Optional.of(result.topology());
         WarningSelection selection = loaded.warningSelection();
         session.reporter().select(selection);
-        List<Diagnostic> found = new ArrayList<>(ofChecks);
+        List<Diagnostic> found = new ArrayList<>(checkResults);
         if (result.plan().isPresent() && !hasErrors(found)) {
             found.addAll(checkPolicies(result, loaded));
             refusedByCheck = hasErrors(found);
@@ -139,13 +141,14 @@ public final class SessionPlanner {
         }
         List<Diagnostic> all = new ArrayList<>(loaded.problems());
         all.addAll(result.plan().isEmpty() ? result.diagnostics().list() : List.of());
-        all.removeIf(warning -> found.stream().anyMatch(error -> isRaisedTo(error, warning)));
+        all.removeIf(warning -> found.stream().anyMatch(error -> repeatsAsError(error, warning)));
         all.addAll(found);
         session.reporter().diagnostics(all, loaded.sources());
         return Optional.empty();
     }
 
-    private static boolean isRaisedTo(Diagnostic error, Diagnostic warning) {
+    /** Returns whether a check has turned this warning into an error, so that the user need not see both. */
+    private static boolean repeatsAsError(Diagnostic error, Diagnostic warning) {
         return error.isError()
                 && error.subject().equals(warning.subject())
                 && error.detail().equals(warning.detail());
@@ -210,7 +213,7 @@ public final class SessionPlanner {
     public void checkAccounts(Plan plan, ValueResolver resolver) throws InterruptedException {
         AccountCheck check = AccountCheck.beforeApply(plan, context(resolver));
         check.hostsByAccount().forEach(session.reporter()::account);
-        // The order of a replacement is the plan's to tell, and has been approved with it.
+        // The plan has already warned that a machine is deleted first, and the user has approved it.
         reportAccountProblems(check.diagnostics().stream()
                 .filter(diagnostic -> !HostWarnings.MACHINE_DELETED_FIRST.matches(diagnostic))
                 .toList());

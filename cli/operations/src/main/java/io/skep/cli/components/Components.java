@@ -111,10 +111,10 @@ public record Components(
         types.addAll(SwarmTypes.resources(new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
-
         blocks.addAll(ProvisionTypes.blocks());
         blocks.addAll(SwarmTypes.blocks());
         blocks.add(new HookBlock());
+        // The planner sorts the rules by OrderRule.Stage, so their order here means nothing.
         List<OrderRule> rules = new ArrayList<>();
         rules.addAll(HostRules.all());
         rules.addAll(ProvisionTypes.rules());
@@ -194,7 +194,10 @@ public record Components(
         return DockerConfig.of(environment);
     }
 
-    /** A plugin of Docker Machine may only adopt its machine, and a provider's VM may stay in the topology. */
+    /**
+     * Returns whether destroying a host of this driver certainly deletes its machine. A Docker Machine plugin may only
+     * have adopted the machine, and a provider's VM may stay in the topology without its host.
+     */
     private static boolean deletesMachines(String driver) {
         return !driver.equals("machine")
                 && !driver.equals(VmReference.DRIVER)

@@ -61,8 +61,8 @@ public record TopologyValidation(LoadedTopology loaded, List<Diagnostic> problem
         if (!unset.isEmpty()) {
             List<VariableInput> inputs = new ArrayList<>(given);
             unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
-            Checked withUnknowns =
-                    warningOfUnset(LoadedTopology.read(skep, components, inputs).withoutResolver(), components, unset);
+            Checked withUnknowns = checkAndWarnOfUnset(
+                    LoadedTopology.read(skep, components, inputs).withoutResolver(), components, unset);
             if (hasNoErrors(withUnknowns.problems())) {
                 return withUnknowns;
             }
@@ -70,16 +70,19 @@ public record TopologyValidation(LoadedTopology loaded, List<Diagnostic> problem
         return new Checked(loaded, loaded.allProblems(components));
     }
 
-    /** In an inspection, unset variables are unknown from the start. A resolver would ask for them, or call a provider. */
+    /**
+     * Checks the topology for an editor, where unset variables are unknown from the start. It drops the resolver if
+     * that would prompt for a variable or call a provider.
+     */
     private static Checked inspect(SkepCommand skep, Components components, List<VariableInput> inputs) {
         LoadedTopology loaded = LoadedTopology.read(skep, components, inputs);
-        return warningOfUnset(
-                Inspection.hasUnknowns() || usesProviders(loaded) ? loaded.withoutResolver() : loaded,
-                components,
-                loaded.reader().unsetVariables());
+        boolean mustNotResolve = Inspection.hasUnknowns() || usesProviders(loaded);
+        LoadedTopology inspected = mustNotResolve ? loaded.withoutResolver() : loaded;
+        return checkAndWarnOfUnset(inspected, components, loaded.reader().unsetVariables());
     }
 
-    private static Checked warningOfUnset(LoadedTopology loaded, Components components, List<UnsetVariable> unset) {
+    private static Checked checkAndWarnOfUnset(
+            LoadedTopology loaded, Components components, List<UnsetVariable> unset) {
         List<Diagnostic> problems = new ArrayList<>(loaded.allProblems(components));
         unset.forEach(variable -> problems.add(variable.toWarning()));
         return new Checked(loaded, problems);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * How the data of a declared volume can be had again after a plan has removed or replaced the volume.
+ * Where the data of a declared volume can be recovered from, after a plan has removed or replaced the volume.
  *
  * @param oldCopy whether the host keeps the data as an old copy
  * @param lastBackup whether the plan backs the volume up first
@@ -54,7 +54,7 @@ public record WayBack(
         Address backup = volume.as(Kinds.BACKUP);
         Optional<NewestBackup> newest =
                 NewestBackups.fromStored(index.plan().metadata().forecasts(), volume);
-        // The timer of a host that is gone or does not respond is planned as a new one.
+        // A backup that the plan creates may exist already: skep cannot see the timer of a host that it cannot reach.
         boolean timerMayExist =
                 !(index.change(backup) instanceof Change.Create) || before.status() != LocalVolumeSpec.Status.ACTIVE;
         boolean hasBackups = newest.isPresent() || (index.covers(backup) && timerMayExist);

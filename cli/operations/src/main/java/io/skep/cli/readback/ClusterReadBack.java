@@ -20,7 +20,6 @@ import io.skep.swarm.data.VolumeOutputs;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,8 +36,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads back the running engines that an apply works on, and as much of the swarm as it can reach. It reads nothing for a plan that only
- * adds things, and nothing from a machine that the plan deletes or powers off.
+ * Finds out what an apply really did to the cluster. It reads the engines and the swarm before the first step and after
+ * the last, and compares the differences with the plan's impact. For example, it reports a container that restarted
+ * although the plan did not say so.
+ *
+ * <p>It reads only what the steps work on. A plan that only adds things needs no read, and a machine that the plan
+ * deletes or powers off is not read.
  *
  * @param parallelism the maximum number of concurrent reads
  */
@@ -50,10 +53,11 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
     public Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException {
         Footprint footprint = Footprint.of(plan.steps());
         SortedSet<Address> hosts = hostsToRead(plan, context, footprint);
-        boolean readsSwarm = context.observed(Cluster.ADDRESS) instanceof Observed.Present
-                && (!hosts.isEmpty()
-                        || footprint.resources().stream()
-                                .anyMatch(address -> !(context.observed(address) instanceof Observed.Absent)));
+        boolean swarmExists = context.observed(Cluster.ADDRESS) instanceof Observed.Present;
+        boolean onlyAdds = hosts.isEmpty()
+                && footprint.resources().stream()
+                        .allMatch(address -> context.observed(address) instanceof Observed.Absent);
+        boolean readsSwarm = swarmExists && !onlyAdds;
         SortedMap<Address, Entries> volumes = new TreeMap<>(context.outputs(Kinds.VOLUME));
         Readings before = read(
                 hosts,
@@ -170,7 +174,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
             return findings;
         }
 
-        /** A host that the apply never got to has nothing to tell. */
+        /** Reads the swarm and the hosts again, except the hosts on which no step has started. */
         private Readings readAgain(Reach reach) throws InterruptedException {
             Footprint untouched = Footprint.of(reach.notStarted());
             Footprint started = Footprint.of(reach.started());
@@ -217,34 +221,37 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
             return named;
         }
 
-        /** A move records its new host once that host has confirmed that it holds the data. */
+        /** Returns the planned moves that are complete. A volume's outputs name its new host once the data is there. */
         private List<RunFinding> movedVolumes(Expectation expected) {
             List<RunFinding> findings = new ArrayList<>();
-            volumesByName().forEach((name, volume) -> {
-                Optional<String> from = holder(volume, volumes.getOrDefault(volume, Entries.NONE))
-                        .map(Address::label);
-                Optional<String> to = holder(volume, context.outputs(volume)).map(Address::label);
-                boolean isReplaced = from.equals(to)
-                        && !VolumeOutputs.of(volumes.getOrDefault(volume, Entries.NONE))
-                                .holderId()
-                                .equals(VolumeOutputs.of(context.outputs(volume))
-                                        .holderId());
-                if (from.isPresent()
-                        && to.isPresent()
-                        && (isReplaced || !from.equals(to))
-                        && expected.mayTakeVolume(name)) {
-                    findings.add(new RunFinding(
-                            Verdict.PLANNED,
-                            Thing.VOLUME,
-                            name,
-                            Happening.MOVED,
-                            List.of(from.get(), to.get()),
-                            "volume " + name + " moved from " + from.get() + " to "
-                                    + (isReplaced ? "its successor" : to.get())));
+            new TreeMap<>(volumesByName()).forEach((name, volume) -> {
+                if (expected.mayTakeVolume(name)) {
+                    moveOf(name, volume).ifPresent(findings::add);
                 }
             });
-            findings.sort(Comparator.comparing(RunFinding::name));
             return findings;
+        }
+
+        private Optional<RunFinding> moveOf(String name, Address volume) {
+            Entries outputsBefore = volumes.getOrDefault(volume, Entries.NONE);
+            Entries outputsAfter = context.outputs(volume);
+            Optional<String> from = holder(volume, outputsBefore).map(Address::label);
+            Optional<String> to = holder(volume, outputsAfter).map(Address::label);
+            boolean isSameHost = from.equals(to);
+            boolean isSameMachine = VolumeOutputs.of(outputsBefore)
+                    .holderId()
+                    .equals(VolumeOutputs.of(outputsAfter).holderId());
+            if (from.isEmpty() || to.isEmpty() || (isSameHost && isSameMachine)) {
+                return Optional.empty();
+            }
+            String destination = isSameHost ? "its successor" : to.get();
+            return Optional.of(new RunFinding(
+                    Verdict.PLANNED,
+                    Thing.VOLUME,
+                    name,
+                    Happening.MOVED,
+                    List.of(from.get(), to.get()),
+                    "volume " + name + " moved from " + from.get() + " to " + destination));
         }
     }
 }

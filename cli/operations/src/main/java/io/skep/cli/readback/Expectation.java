@@ -24,9 +24,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** What a plan said that its apply might do, and what the steps that started worked on. */
+/**
+ * Answers the two questions by which a difference after an apply is judged:
+ *
+ * <ul>
+ *   <li>Did the plan announce it? Then it is <em>planned</em>. The methods that start with {@code may} tell.
+ *   <li>Did a step work on the thing that changed? Then an unannounced difference is <em>unplanned</em>, and otherwise
+ *       it is <em>unrelated</em>. The methods that start with {@code has} tell.
+ * </ul>
+ */
 final class Expectation {
 
     private final PlanIndex index;
@@ -87,8 +94,9 @@ final class Expectation {
         if (stops.isEmpty()) {
             return interrupted && !listsAllServices;
         }
-        // When a surge ends, the swarm chooses which task stops.
-        return interrupted || service.startsFirst() || !stops.equals(List.of(TaskStop.RESCHEDULE));
+        boolean onlyOnInterruptedNodes = stops.equals(List.of(TaskStop.RESCHEDULE));
+        // A start-first service gets an extra replica during a drain. The swarm may then stop a task on any node.
+        return interrupted || service.startsFirst() || !onlyOnInterruptedNodes;
     }
 
     boolean mayInterrupt(Address host) {
@@ -98,12 +106,17 @@ final class Expectation {
                 || index.change(current) instanceof Change.Replace;
     }
 
+    /** Returns whether the plan erases, retires or moves the declared volume of this name. */
     boolean mayTakeVolume(String name) {
-        return Stream.ofNullable(volumes.get(name))
-                .anyMatch(volume -> effects().has(volume, Effect.ErasesData.class)
-                        || effects().has(volume, Effect.RetiresData.class)
-                        || impact.volumes().stream()
-                                .anyMatch(moved -> moved.address().equals(volume.toString())));
+        Address volume = volumes.get(name);
+        if (volume == null) {
+            return false;
+        }
+        boolean moves =
+                impact.volumes().stream().anyMatch(moved -> moved.address().equals(volume.toString()));
+        return moves
+                || effects().has(volume, Effect.ErasesData.class)
+                || effects().has(volume, Effect.RetiresData.class);
     }
 
     /** Returns whether a declared volume of this name was on a host before the apply. */
@@ -141,18 +154,23 @@ final class Expectation {
     }
 
     boolean hasWorkedOnVolume(String name) {
-        return Stream.ofNullable(volumes.get(name)).anyMatch(this::hasWorkedOn);
+        Address volume = volumes.get(name);
+        return volume != null && hasWorkedOn(volume);
     }
 
-    /** A step that replaces a network updates the services on it. */
-    boolean mayHaveUpdated(String service) {
+    /**
+     * Returns whether a step may have updated a service. That includes any step on a network, which updates the
+     * attached services.
+     */
+    boolean hasWorkedOnService(String service) {
         return startedServices.containsKey(service) || movesNetworks;
     }
 
     /** Returns whether a step has set a service's number of replicas, which an autoscaler may also do. */
     boolean hasScaled(String service) {
-        return Stream.ofNullable(startedServices.get(service))
-                .flatMap(address -> index.differences(address).stream())
-                .anyMatch(difference -> difference.path().equals("replicas"));
+        Address address = startedServices.get(service);
+        return address != null
+                && index.differences(address).stream()
+                        .anyMatch(difference -> difference.path().equals("replicas"));
     }
 }

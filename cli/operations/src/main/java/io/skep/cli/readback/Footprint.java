@@ -16,13 +16,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What some steps work on. This comes from their addresses and not from their effects, so that it also has what a step fails to declare.
+ * The resources and hosts that some steps work on. It is taken mainly from the steps' addresses, so it also covers a
+ * step that fails to declare an effect.
  *
  * @param resources the steps' addresses
  */
 record Footprint(Set<Address> resources, SortedSet<Address> hosts) {
 
-    /** The kinds whose steps reach no more of a running cluster than the tasks of their own service. */
+    /** The kinds whose steps can affect only the tasks of their own service, and no host. */
     private static final Set<String> SERVICE_KINDS = Set.of(Kinds.SERVICE, Kinds.SECRET, Kinds.CONFIG, Kinds.IMAGE);
 
     private static final Set<String> HOST_KINDS = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE);

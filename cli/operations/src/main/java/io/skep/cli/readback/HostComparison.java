@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Compares a host before and after an apply that worked on it. Has no side effects. */
+/**
+ * Compares the engine, the standalone containers and the volumes of one host before and after an apply. Has no side
+ * effects.
+ */
 final class HostComparison {
 
     /** Anonymous volumes come and go with their containers, and skep's scratch volumes with a step. */
@@ -53,7 +56,7 @@ final class HostComparison {
         }
         before.contents().containers().stream()
                 .filter(OwnersContainer::running)
-                .forEach(container -> container(container).ifPresent(findings::add));
+                .forEach(container -> containerFinding(container).ifPresent(findings::add));
         if (!engineIsDown()) {
             before.contents().allVolumes().stream()
                     .filter(name -> !after.contents().allVolumes().contains(name))
@@ -88,45 +91,58 @@ final class HostComparison {
                 "service " + service + " of another swarm: its tasks stopped on " + host.label());
     }
 
-    private Optional<RunFinding> container(OwnersContainer former) {
+    /** Returns what has happened to a container that ran before the apply, if anything has. */
+    private Optional<RunFinding> containerFinding(OwnersContainer former) {
         Optional<OwnersContainer> now = after.contents().containers().stream()
                 .filter(container -> container.id().equals(former.id()))
                 .findFirst();
-        Optional<ContainerFate> fate = impact.containers().stream()
+        Optional<ContainerFate> announced = impact.containers().stream()
                 .filter(container -> container.name().equals(former.name()))
                 .map(HostImpact.AffectedContainer::fate)
                 .findFirst();
-        boolean caused = engineWentDown() || (former.onOverlay() && expected.hasWorkedOn(host.node()));
+
         if (now.isEmpty() && !engineIsDown()) {
-            Verdict verdict = judge(fate.filter(ContainerFate::isLoss).isPresent(), engineWentDown());
+            Verdict verdict = judge(announced.filter(ContainerFate::isLoss).isPresent(), engineWentDown());
             return Optional.of(container(former, verdict, Happening.REMOVED, "is gone"));
-        } else if (now.filter(OwnersContainer::running).isEmpty()) {
-            return Optional.of(
-                    fate.equals(Optional.of(ContainerFate.RESTART))
-                            ? container(
-                                    former,
-                                    caused ? Verdict.UNMET : Verdict.UNRELATED,
-                                    Happening.DOWN,
-                                    "is not running again")
-                            : container(
-                                    former, judge(fate.isPresent(), engineWentDown()), Happening.STOPPED, "stopped"));
-        } else if (former.onOverlay() && !now.orElseThrow().onOverlay()) {
-            Verdict verdict = judge(fate.equals(Optional.of(ContainerFate.DISCONNECT)), caused);
+        }
+        if (now.isEmpty() || !now.get().running()) {
+            return Optional.of(stoppedContainer(former, announced));
+        }
+        if (former.onOverlay() && !now.get().onOverlay()) {
+            Verdict verdict = judge(announced.equals(Optional.of(ContainerFate.DISCONNECT)), wasDisturbed(former));
             return Optional.of(container(former, verdict, Happening.DISCONNECTED, "lost its overlay networks"));
-        } else if (!now.orElseThrow().startedAt().equals(former.startedAt())) {
+        }
+        if (!now.get().startedAt().equals(former.startedAt())) {
             // With live restore, a container that restarted did so by itself.
             boolean stoppedWithEngine = engineWentDown() && !before.contents().liveRestore();
-            return Optional.of(
-                    container(former, judge(fate.isPresent(), stoppedWithEngine), Happening.RESTARTED, "restarted"));
+            Verdict verdict = judge(announced.isPresent(), stoppedWithEngine);
+            return Optional.of(container(former, verdict, Happening.RESTARTED, "restarted"));
         }
         return Optional.empty();
     }
 
-    private RunFinding container(OwnersContainer container, Verdict verdict, Happening event, String predicate) {
-        return finding(verdict, Thing.CONTAINER, container.name(), event, "container", predicate);
+    private RunFinding stoppedContainer(OwnersContainer former, Optional<ContainerFate> announced) {
+        boolean shouldRunAgain = announced.equals(Optional.of(ContainerFate.RESTART));
+        if (shouldRunAgain) {
+            Verdict verdict = wasDisturbed(former) ? Verdict.UNMET : Verdict.UNRELATED;
+            return container(former, verdict, Happening.DOWN, "is not running again");
+        }
+        return container(former, judge(announced.isPresent(), engineWentDown()), Happening.STOPPED, "stopped");
     }
 
-    /** While a stopped container refers to a volume that has become an old copy, the engine lists its former name until it restarts. */
+    /** Returns whether the apply touched a container's engine, or the node that its overlay networks depend on. */
+    private boolean wasDisturbed(OwnersContainer container) {
+        return engineWentDown() || (container.onOverlay() && expected.hasWorkedOn(host.node()));
+    }
+
+    private RunFinding container(OwnersContainer container, Verdict verdict, Happening event, String whatHappened) {
+        return finding(verdict, Thing.CONTAINER, container.name(), event, "container", whatHappened);
+    }
+
+    /**
+     * Returns whether a volume only seems to have vanished. After a volume was renamed to an old copy, the engine lists
+     * its former name until the next restart, if a stopped container refers to it.
+     */
     private boolean wasRenamedEarlier(String name) {
         return engineWentDown()
                 && !expected.wasHeldBy(name, host)
@@ -137,31 +153,31 @@ final class HostComparison {
         Verdict verdict = judge(
                 impact.volumes().contains(name) || expected.mayTakeVolume(name),
                 engineWentDown() || expected.hasWorkedOnVolume(name));
-        String predicate = after.contents().allVolumes().stream()
+        String whatHappened = after.contents().allVolumes().stream()
                 .filter(copy -> copy.startsWith(name + ".old-")
                         && !before.contents().allVolumes().contains(copy))
                 .findFirst()
                 .map(copy -> "is now the old copy " + copy)
                 .orElse("is gone");
-        return finding(verdict, Thing.VOLUME, name, Happening.REMOVED, "volume", predicate);
+        return finding(verdict, Thing.VOLUME, name, Happening.REMOVED, "volume", whatHappened);
     }
 
-    /** An impact that could not list a host's contents has said that any of them may be affected. */
-    private Verdict judge(boolean named, boolean caused) {
-        if (named || (caused && !impact.read())) {
+    private Verdict judge(boolean wasAnnounced, boolean wasCausedByApply) {
+        // If the plan could not read the host, it has warned that anything on it may be affected.
+        if (wasAnnounced || (wasCausedByApply && !impact.read())) {
             return Verdict.PLANNED;
         }
-        return caused ? Verdict.UNPLANNED : Verdict.UNRELATED;
+        return wasCausedByApply ? Verdict.UNPLANNED : Verdict.UNRELATED;
     }
 
     private RunFinding finding(
-            Verdict verdict, Thing kind, String name, Happening event, String noun, String predicate) {
+            Verdict verdict, Thing kind, String name, Happening event, String noun, String whatHappened) {
         return new RunFinding(
                 verdict,
                 kind,
                 name,
                 event,
                 List.of(host.label()),
-                noun + " " + name + " on " + host.label() + " " + predicate);
+                noun + " " + name + " on " + host.label() + " " + whatHappened);
     }
 }

@@ -12,10 +12,12 @@ import io.skep.swarm.manager.EngineStart;
 import java.util.Optional;
 
 /**
- * A host's engine at one moment.
+ * What one host's engine holds at one moment, for comparing before and after an apply.
  *
- * @param outputs where the host was, because one that skep lets go of has no outputs afterwards
- * @param engineStart tells one run of the engine from the next; empty if it does not run, or if that cannot be told
+ * @param outputs the host's outputs. They are kept to reach the machine again after the apply has removed the host from
+ *     the state.
+ * @param engineStart a value that changes with each start of the engine; empty if the engine does not run, or if the
+ *     value cannot be read
  */
 record HostInventory(Entries outputs, Optional<String> engineStart, HostContents contents) {
 
@@ -25,12 +27,15 @@ record HostInventory(Entries outputs, Optional<String> engineStart, HostContents
                 context.outputs(host), EngineStart.read(connection), contents(context, host, connection));
     }
 
-    /** Reads the same machine again. An engine that has stopped holds nothing, and one that held nothing is not asked. */
+    /**
+     * Reads the same machine again. It lists the containers and volumes only if there were any, and the engine still
+     * runs.
+     */
     HostInventory readAgain(ReadContext context, Address host) throws RemoteException, InterruptedException {
         Entries current = context.outputs(host);
-        boolean isSame = !current.entries().isEmpty()
+        boolean isSameMachine = !current.entries().isEmpty()
                 && HostOutputs.of(current).id().equals(HostOutputs.of(outputs).id());
-        ReadOnlyConnection connection = context.connectReadOnly(host, isSame ? current : outputs);
+        ReadOnlyConnection connection = context.connectReadOnly(host, isSameMachine ? current : outputs);
         Optional<String> start = EngineStart.read(connection);
         boolean hasStopped = engineStart.isPresent() && start.isEmpty();
         boolean heldNothing =

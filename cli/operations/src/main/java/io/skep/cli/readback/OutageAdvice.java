@@ -9,21 +9,29 @@ public final class OutageAdvice {
 
     private OutageAdvice() {}
 
-    /** Returns a sentence for each kind of thing. {@code invocation} is the command prefix that runs skep in the same directory. */
+    /**
+     * Returns one piece of advice for each kind of thing that is out of service.
+     *
+     * @param complete whether every step of the apply completed
+     * @param invocation the command prefix that runs skep in the same directory
+     */
     public static List<String> of(List<RunFinding> findings, boolean complete, String invocation) {
         return findings.stream()
                 .filter(finding -> finding.verdict() == Verdict.UNMET)
-                .map(finding -> switch (finding.kind()) {
-                    case CONTAINER ->
-                        complete
-                                ? "To start a container, run `docker start NAME` on its host. Another apply does not start it."
-                                : "If a container's engine is down, the apply that starts the engine starts the container too. Otherwise run `docker start NAME` on its host.";
-                    default ->
-                        complete
-                                ? "Run `" + invocation + " status` to see why, and what to do."
-                                : "Nodes and services stay like this until the run is resumed and completes.";
-                })
+                .map(finding -> complete ? afterCompleteApply(finding, invocation) : afterIncompleteApply(finding))
                 .distinct()
                 .toList();
+    }
+
+    private static String afterCompleteApply(RunFinding finding, String invocation) {
+        return finding.kind() == RunFinding.Thing.CONTAINER
+                ? "To start a container, run `docker start NAME` on its host. Another apply does not start it."
+                : "Run `" + invocation + " status` to see why, and what to do.";
+    }
+
+    private static String afterIncompleteApply(RunFinding finding) {
+        return finding.kind() == RunFinding.Thing.CONTAINER
+                ? "If a container's engine is down, the apply that starts the engine starts the container too. Otherwise run `docker start NAME` on its host."
+                : "Nodes and services stay like this until the run is resumed and completes.";
     }
 }

@@ -14,12 +14,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the steps of an apply tell without a further read. */
+/** The findings that follow from which steps of an apply ran, without reading any host. */
 final class StepFindings {
 
     private StepFindings() {}
 
-    /** Returns the machines that went, which their drivers have confirmed, and the losses whose steps never started. */
+    /** Returns the machines that were deleted or powered off, and the irreversible steps that never started. */
     static List<RunFinding> of(ReadBack.Reach reach) {
         List<RunFinding> findings = new ArrayList<>();
         for (Effect effect : effectsOf(reach.completed())) {
@@ -63,9 +63,9 @@ final class StepFindings {
                 .toList();
     }
 
-    private static RunFinding machine(Address host, Happening event, String predicate) {
+    private static RunFinding machine(Address host, Happening event, String whatHappened) {
         return RunFinding.about(
-                host, Verdict.PLANNED, Thing.MACHINE, event, "machine " + host.label() + " " + predicate);
+                host, Verdict.PLANNED, Thing.MACHINE, event, "machine " + host.label() + " " + whatHappened);
     }
 
     private static List<Effect> effectsOf(List<PlannedStep> steps) {

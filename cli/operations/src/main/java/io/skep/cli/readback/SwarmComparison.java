@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares a swarm before and after an apply: which nodes and tasks went, and which are still out of service. Has no side effects.
+ * Compares a swarm before and after an apply. It finds the nodes that were removed or are still out of service, and the
+ * services that are short of tasks. Has no side effects.
  *
  * @param planned the hosts that any step of the plan works on, even one that did not start
  * @param complete whether every step completed
@@ -54,22 +55,22 @@ record SwarmComparison(
         boolean workedOn = expected.hasWorkedOnHost(stored);
         Optional<NodeView> now = after.node(former.id());
         if (now.isEmpty()) {
-            // Joining gives up a membership that no longer works, and a dissolved swarm takes its last nodes along.
-            boolean named = expected.mayInterrupt(stored)
+            // A join first removes a broken membership. Destroying the swarm removes its last nodes.
+            boolean wasAnnounced = expected.mayInterrupt(stored)
                     || expected.effects().has(host.node(), Effect.JoinsSwarm.class)
                     || expected.effects().has(Cluster.ADDRESS, Effect.ErasesData.class);
-            Verdict verdict = named ? Verdict.PLANNED : workedOn ? Verdict.UNPLANNED : Verdict.UNRELATED;
+            Verdict ifUnannounced = workedOn ? Verdict.UNPLANNED : Verdict.UNRELATED;
+            Verdict verdict = wasAnnounced ? Verdict.PLANNED : ifUnannounced;
             return Optional.of(node(host, verdict, Happening.REMOVED, "was removed from the swarm"));
         }
         boolean wasDrained = former.availability().equals("drain");
         boolean isDrained = now.get().availability().equals("drain");
         // A node that an earlier run left drained is still out of service if this run ends before it gets there.
-        if (isDrained && !expected.keepsDrained(host) && (wasDrained ? !complete : workedOn)) {
+        boolean awaitsThisApply = wasDrained ? !complete : workedOn;
+        boolean wentDown = former.isReady() && now.get().isDown();
+        if (isDrained && awaitsThisApply && !expected.keepsDrained(host)) {
             return Optional.of(node(host, Verdict.UNMET, Happening.DRAINED, "is still drained"));
-        } else if (workedOn
-                && former.isReady()
-                && now.get().isDown()
-                && !expected.effects().has(host, Effect.StopsMachine.class)) {
+        } else if (workedOn && wentDown && !expected.effects().has(host, Effect.StopsMachine.class)) {
             return Optional.of(node(host, Verdict.UNMET, Happening.DOWN, "is down"));
         } else if (workedOn && isDrained && !wasDrained) {
             return Optional.of(node(host, Verdict.PLANNED, Happening.DRAINED, "was drained, and stays so"));
@@ -77,8 +78,8 @@ record SwarmComparison(
         return Optional.empty();
     }
 
-    private static RunFinding node(Address host, Verdict verdict, Happening event, String predicate) {
-        return RunFinding.about(host, verdict, Thing.NODE, event, "node " + host.label() + " " + predicate);
+    private static RunFinding node(Address host, Verdict verdict, Happening event, String whatHappened) {
+        return RunFinding.about(host, verdict, Thing.NODE, event, "node " + host.label() + " " + whatHappened);
     }
 
     /**
@@ -99,7 +100,9 @@ record SwarmComparison(
                 .map(replicas -> replicas - service.surgeReplicas())
                 .orElse(1L);
         boolean lostTasks = interrupted && present < before.runningTasksOf(name).size();
-        if (present >= wanted || !(lostTasks || (leftDrained && waiting.isPresent()))) {
+        boolean waitsForDrainedNode = leftDrained && waiting.isPresent();
+        boolean isDueToApply = lostTasks || waitsForDrainedNode;
+        if (present >= wanted || !isDueToApply) {
             return Optional.empty();
         }
         String count = service.mode().isGlobal() ? "no task" : running + " of " + Wording.count(wanted, "task");

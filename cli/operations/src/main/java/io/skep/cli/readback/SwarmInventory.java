@@ -65,7 +65,7 @@ record SwarmInventory(
                         .collect(Collectors.groupingBy(SwarmTask::serviceId)));
     }
 
-    /** Tries those managers last for which the refresh has waited in vain. */
+    /** Returns a manager that answers. The managers that the refresh could not reach are tried last. */
     private static EngineReader findManager(ReadContext context) throws RemoteException, InterruptedException {
         List<Address> managers = NodeOutputs.storedManagers(context).stream()
                 .map(Address::host)
@@ -80,12 +80,13 @@ record SwarmInventory(
         throw new RemoteException("no manager answered", true);
     }
 
-    private static List<SwarmTask> readTasks(EngineReader manager, Collection<SwarmService> services, boolean filtered)
+    private static List<SwarmTask> readTasks(
+            EngineReader manager, Collection<SwarmService> services, boolean onlyServices)
             throws RemoteException, InterruptedException {
         if (services.isEmpty()) {
             return List.of();
         }
-        return filtered && services.size() == 1
+        return onlyServices && services.size() == 1
                 ? SwarmTask.ofService(manager, services.iterator().next().id())
                 : SwarmTask.list(manager);
     }

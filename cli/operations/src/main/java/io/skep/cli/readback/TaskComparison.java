@@ -52,8 +52,7 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
     private Verdict judge(SwarmService service, SwarmTask task, Optional<SwarmTask> later) {
         Optional<Address> host = before.hostOf(task.nodeId());
         boolean engineRestarted = host.filter(restartedHosts::contains).isPresent();
-        // A running task is rejected only when its node no longer meets its constraints, which is not the task's own
-        // doing.
+        // "rejected" does not count as an exit: it means that the node no longer meets the task's constraints.
         boolean exited = later.filter(ended -> ended.state().equals("failed") || ended.isComplete())
                 .isPresent();
         if (exited && !engineRestarted && host.filter(expected::mayInterrupt).isEmpty()) {
@@ -63,14 +62,15 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
         } else if (engineRestarted) {
             return Verdict.UNPLANNED;
         }
-        return !wasDoomed(service, task)
-                        && (stepChangedService(service) || stepChangedNode(task) || stepTookVolume(task))
-                ? Verdict.UNPLANNED
-                : Verdict.UNRELATED;
+        boolean stepMayHaveCausedIt = stepChangedService(service) || stepChangedNode(task) || stepTookVolume(task);
+        return stepMayHaveCausedIt && !hasOtherCause(service, task) ? Verdict.UNPLANNED : Verdict.UNRELATED;
     }
 
-    /** Returns whether a fault explains the end of a task, or something that an earlier run had set going. */
-    private boolean wasDoomed(SwarmService service, SwarmTask task) {
+    /**
+     * Returns whether a failed node explains the end of a task, or an update or a drain that had begun before this
+     * apply.
+     */
+    private boolean hasOtherCause(SwarmService service, SwarmTask task) {
         return service.hasUnfinishedUpdate()
                 || service.surgeReplicas() > 0
                 || before.node(task.nodeId())
@@ -86,7 +86,8 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
                 .isEmpty();
         boolean shrunk = now.flatMap(SwarmService::replicas).orElse(0L)
                 < former.replicas().orElse(0L);
-        return (redeployed && expected.mayHaveUpdated(former.name())) || (shrunk && expected.hasScaled(former.name()));
+        return (redeployed && expected.hasWorkedOnService(former.name()))
+                || (shrunk && expected.hasScaled(former.name()));
     }
 
     private boolean stepChangedNode(SwarmTask task) {
@@ -111,27 +112,23 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
         List<String> to = hostsOf(started, after);
         String tasks = Wording.count(ended.size(), "task");
         String where = " on " + Wording.list(from, MAX_NAMES);
-        Function<Happening, RunFinding> finding = event -> new RunFinding(
-                verdict,
-                Thing.SERVICE,
-                service,
-                event,
-                from,
-                "service " + service
-                        + switch (event) {
-                            case REMOVED -> " was removed, with " + tasks + where;
-                            case RESTARTED -> ": " + tasks + " restarted" + where;
-                            case MOVED ->
-                                ": " + tasks + " stopped" + where + ", and " + started.size() + " started on "
-                                        + Wording.list(to, MAX_NAMES);
-                            default -> ": " + tasks + " stopped" + where;
-                        });
+        Happening event;
+        String details;
         if (after.service(service).isEmpty()) {
-            return finding.apply(Happening.REMOVED);
+            event = Happening.REMOVED;
+            details = " was removed, with " + tasks + where;
         } else if (started.isEmpty()) {
-            return finding.apply(Happening.STOPPED);
+            event = Happening.STOPPED;
+            details = ": " + tasks + " stopped" + where;
+        } else if (to.containsAll(from)) {
+            event = Happening.RESTARTED;
+            details = ": " + tasks + " restarted" + where;
+        } else {
+            event = Happening.MOVED;
+            details = ": " + tasks + " stopped" + where + ", and " + started.size() + " started on "
+                    + Wording.list(to, MAX_NAMES);
         }
-        return finding.apply(to.containsAll(from) ? Happening.RESTARTED : Happening.MOVED);
+        return new RunFinding(verdict, Thing.SERVICE, service, event, from, "service " + service + details);
     }
 
     private static List<String> hostsOf(List<SwarmTask> tasks, SwarmInventory swarm) {

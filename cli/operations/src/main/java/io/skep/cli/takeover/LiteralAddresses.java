@@ -4,13 +4,19 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.text.value.Value;
 import io.skep.swarm.document.AdoptedResource;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the addresses of VMs in the objects of a swarm. They are adopted as text, which goes stale when a VM is replaced. Only the user
- * knows whether one stands for that VM, and a reference would restart the service whenever the VM is replaced.
+ * Finds the IP addresses of VMs in an adopted swarm's objects, such as {@code DB_HOST=10.0.0.5} in a service's
+ * environment.
+ *
+ * <p>They are adopted as plain text, which goes stale when the VM is replaced. skep only reports them. It cannot know
+ * whether an address stands for that VM, and a reference would restart the service whenever the VM is replaced.
  */
 final class LiteralAddresses {
 
@@ -18,17 +24,26 @@ final class LiteralAddresses {
 
     /** Returns a line for each field that holds such an address. It quotes no value. */
     static List<String> in(List<AdoptedResource> objects, State state) {
+        List<ObjectAddress> addresses = addressesLostWithTheirVms(state);
+        Set<String> lines = new LinkedHashSet<>();
+        for (AdoptedResource object : objects) {
+            object.body()
+                    .entries()
+                    .forEach((field, value) -> find(object.address() + ": " + field, value, addresses)
+                            .forEach(lines::add));
+        }
+        return List.copyOf(lines);
+    }
+
+    /** Leaves out floating IPs, which stay when the VM behind them is replaced. */
+    private static List<ObjectAddress> addressesLostWithTheirVms(State state) {
         List<ObjectAddress> all = ObjectAddress.in(state);
-        // An address of its own stays when the VM behind it is replaced.
-        List<ObjectAddress> ofVms = all.stream()
-                .filter(address -> address.isOfVm() && !address.isLoopback())
-                .filter(address -> all.stream()
-                        .noneMatch(other -> other.isFloating() && other.ip().equals(address.ip())))
-                .toList();
-        return objects.stream()
-                .flatMap(object -> object.body().entries().entrySet().stream()
-                        .flatMap(field -> find(object.address() + ": " + field.getKey(), field.getValue(), ofVms)))
-                .distinct()
+        Set<String> floating = all.stream()
+                .filter(ObjectAddress::isFloating)
+                .map(ObjectAddress::ip)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(address -> address.isOfVm() && !address.isLoopback() && !floating.contains(address.ip()))
                 .toList();
     }
 
@@ -58,7 +73,7 @@ final class LiteralAddresses {
         return first.expression(first.resource().toString());
     }
 
-    /** Returns whether a text has an address, and not just a longer one that contains it. */
+    /** Returns whether a text contains the whole address. {@code 10.0.0.50} does not count for {@code 10.0.0.5}. */
     private static boolean holds(String text, String ip) {
         String part = ip.contains(":") ? "[\\p{XDigit}:]" : "\\d";
         return text.contains(ip)

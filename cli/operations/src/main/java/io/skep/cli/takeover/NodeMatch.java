@@ -20,19 +20,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node, and the machine that it runs on.
+ * Pairs a node of an existing swarm with the VM in the Terraform state that it runs on.
  *
  * @param addresses where the node answered, the preferred address first
  * @param resource the object of the state that is its machine, or empty for a {@code generic} host
  */
 public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Address> resource) {
 
-    /** The choices that name no resource. */
+    /** The choice for a node whose machine is not in the state. It gets a host with the {@code generic} driver. */
     public static final String GENERIC = "generic";
 
+    /** The choice that leaves a node out. */
     public static final String SKIP = "skip";
 
-    /** Decides what skep cannot. It returns one of the choices. */
+    /** Asks the user which machine a node runs on, if skep cannot tell. Returns one of the choices. */
     @FunctionalInterface
     public interface Chooser {
         String choose(SwarmMember node, String reason, List<String> choices);
@@ -50,16 +51,7 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
             HostLogin login,
             Map<String, String> given,
             Chooser chooser) {
-        given.keySet().stream()
-                .filter(name -> nodes.stream()
-                        .noneMatch(node ->
-                                node.hostname().equals(name) || node.id().equals(name)))
-                .findFirst()
-                .ifPresent(name -> {
-                    throw new UserError("-match names the node \"" + name + "\", but the swarm has "
-                            + Wording.list(
-                                    nodes.stream().map(SwarmMember::hostname).toList(), 20) + ".");
-                });
+        given.keySet().forEach(name -> requireNode(name, nodes));
         Function<SwarmMember, Optional<String>> chosen =
                 node -> Optional.ofNullable(given.getOrDefault(node.id(), given.get(node.hostname())));
         List<SwarmMember> wanted = nodes.stream()
@@ -79,22 +71,34 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
         return matches;
     }
 
+    private static void requireNode(String name, List<SwarmMember> nodes) {
+        if (nodes.stream()
+                .noneMatch(node -> node.hostname().equals(name) || node.id().equals(name))) {
+            List<String> hostnames = nodes.stream().map(SwarmMember::hostname).toList();
+            throw new UserError(
+                    "-match names the node \"" + name + "\", but the swarm has " + Wording.list(hostnames, 20) + ".");
+        }
+    }
+
+    /** Returns the addresses of the VMs that have the node's advertised address, and then that address itself. */
+    private static List<String> likelyAddresses(SwarmMember node, List<ObjectAddress> found) {
+        Set<Address> vms = found.stream()
+                .filter(address -> address.isOfVm() && address.ip().equals(node.address()))
+                .map(ObjectAddress::resource)
+                .collect(Collectors.toSet());
+        Stream<String> ofVms = found.stream()
+                .filter(address -> vms.contains(address.resource()))
+                .map(ObjectAddress::ip);
+        return Stream.concat(ofVms, Stream.of(node.address())).toList();
+    }
+
     private static void requireReached(
             List<SwarmMember> nodes, SwarmSearch search, List<ObjectAddress> found, HostLogin login) {
         Map<String, String> unknown = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();
         for (SwarmMember node :
                 nodes.stream().filter(node -> node.host().isEmpty()).toList()) {
-            Set<Address> vms = found.stream()
-                    .filter(address -> address.isOfVm() && address.ip().equals(node.address()))
-                    .map(ObjectAddress::resource)
-                    .collect(Collectors.toSet());
-            List<String> addresses = Stream.concat(
-                            found.stream()
-                                    .filter(address -> vms.contains(address.resource()))
-                                    .map(ObjectAddress::ip),
-                            Stream.of(node.address()))
-                    .toList();
+            List<String> addresses = likelyAddresses(node, found);
             Optional<String> failure = addresses.stream()
                     .flatMap(address -> search.failureAt(address).stream())
                     .findFirst();
@@ -165,14 +169,13 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
                 || state.resource(resource).isEmpty()) {
             throw new UserError(choice + " is no instance of a provider's resource in the state.");
         }
-        earlier.stream()
-                .filter(match -> match.resource.equals(Optional.of(resource)))
-                .findFirst()
-                .ifPresent(match -> {
-                    throw new UserError(
-                            resource + " would be the machine of two nodes, one of them " + match.node.hostname() + ".",
-                            NextStep.manual("Give each its own with -match=NODE=RESOURCE."));
-                });
+        for (NodeMatch match : earlier) {
+            if (match.resource.equals(Optional.of(resource))) {
+                throw new UserError(
+                        resource + " would be the machine of two nodes, one of them " + match.node.hostname() + ".",
+                        NextStep.manual("Give each its own with -match=NODE=RESOURCE."));
+            }
+        }
         return Optional.of(resource);
     }
 }

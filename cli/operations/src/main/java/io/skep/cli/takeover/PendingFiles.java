@@ -23,8 +23,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes the files of a takeover so that it can start over after a kill. A journal in the data directory has what each file was, and no plan
- * is made while it exists: the files and the state may disagree until both are written. Not thread-safe.
+ * Writes the files of {@code skep adopt -terraform} so that they can be undone, even after the process was killed.
+ *
+ * <p>Before each write, a journal in the data directory records the file's former content. skep makes no plan while
+ * that journal exists, because the files and the state may disagree until both are written. Not thread-safe.
  */
 public final class PendingFiles implements AutoCloseable {
 
@@ -56,7 +58,10 @@ public final class PendingFiles implements AutoCloseable {
         }
     }
 
-    /** Tells a run in progress from an interrupted one. The state's lock cannot, because the files say where the state is. */
+    /**
+     * Takes a lock that tells a run in progress from an interrupted one. The state's own lock will not do, because the
+     * files that are being written say where the state is.
+     */
     private static FileChannel lock(Path dataDirectory) {
         try {
             FileChannel channel = FileChannel.open(
@@ -93,10 +98,9 @@ public final class PendingFiles implements AutoCloseable {
         }
     }
 
-    /** Makes the takeover unfinished, even if it writes no file. */
+    /** Writes the journal, which marks the takeover as unfinished until {@link #finish}. */
     public void begin() {
         try {
-
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             entries.store(bytes, "Format 1. What an unfinished `skep adopt -terraform` has written.");
             AtomicFile.write(journal, bytes.toByteArray());
@@ -105,8 +109,17 @@ public final class PendingFiles implements AutoCloseable {
         }
     }
 
-    /** Creates or replaces a file. A new one that is secret is for its owner alone. */
-    public void write(String name, String text, boolean secret) {
+    /** Creates or replaces a file. */
+    public void write(String name, String text) {
+        write(name, text, /* secret= */ false);
+    }
+
+    /** Creates or replaces a file. Only its owner can read a new one. */
+    public void writeSecret(String name, String text) {
+        write(name, text, /* secret= */ true);
+    }
+
+    private void write(String name, String text, boolean secret) {
         Path file = directory.resolve(name);
         try {
             boolean exists = Files.exists(file);
@@ -137,7 +150,10 @@ public final class PendingFiles implements AutoCloseable {
                         name -> name, name -> entries.containsKey(BEFORE + name), (first, _) -> first, TreeMap::new));
     }
 
-    /** Undoes this run, which has not written the state. An interrupted one may have, so the takeover then stays unfinished. */
+    /**
+     * Undoes the files of a run that has not written the state. After an earlier interrupted run, the journal stays,
+     * because that run may have written the state.
+     */
     public void abandon() {
         try {
             restore();

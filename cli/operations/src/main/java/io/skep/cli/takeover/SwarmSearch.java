@@ -183,15 +183,14 @@ public final class SwarmSearch {
     private static List<String> settingsOn(ReadContext reads, Address host) throws InterruptedException {
         try {
             ReadOnlyConnection connection = reads.connectReadOnly(host);
-            return Stream.concat(
-                            connection
-                                    .download(EngineFiles.DAEMON_JSON)
-                                    .filter(bytes ->
-                                            UserFiles.decodeLeniently(bytes).contains(":"))
-                                    .map(_ -> EngineFiles.DAEMON_JSON)
-                                    .stream(),
-                            HostSetup.read(connection).customFiles().stream())
-                    .toList();
+            String daemonJson = connection
+                    .download(EngineFiles.DAEMON_JSON)
+                    .map(UserFiles::decodeLeniently)
+                    .orElse("");
+            boolean hasDaemonSettings = daemonJson.contains(":");
+            List<String> files = new ArrayList<>(hasDaemonSettings ? List.of(EngineFiles.DAEMON_JSON) : List.of());
+            files.addAll(HostSetup.read(connection).customFiles());
+            return files;
         } catch (RemoteException e) {
             return List.of("the engine's settings, which could not be read (" + FailureMessage.of(e) + ")");
         }
@@ -236,20 +235,18 @@ public final class SwarmSearch {
     private LiveSwarm read(Optional<String> cluster) throws InterruptedException {
         Map<String, Address> hosts = new LinkedHashMap<>();
         engines.forEach((address, engine) -> {
-            if (!engine.isInactive()
-                    && !(engine.isManager()
-                            && cluster.filter(id -> !id.equals(engine.clusterId()))
-                                    .isPresent())) {
+            boolean managesOtherSwarm =
+                    engine.isManager() && cluster.isPresent() && !cluster.get().equals(engine.clusterId());
+            if (!engine.isInactive() && !managesOtherSwarm) {
                 hosts.putIfAbsent(engine.nodeId(), hostAt(address));
             }
         });
-        if (cluster.isEmpty()
-                && engines.values().stream()
-                                .map(Membership::clusterId)
-                                .filter(id -> !id.isEmpty())
-                                .distinct()
-                                .count()
-                        > 1) {
+        long swarms = engines.values().stream()
+                .map(Membership::clusterId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .count();
+        if (cluster.isEmpty() && swarms > 1) {
             throw new UserError(
                     "The state's VMs are in more than one swarm, and a topology has only one.",
                     NextStep.manual("Name a manager of the swarm to adopt with -address."));
@@ -265,6 +262,9 @@ public final class SwarmSearch {
         return Address.ofKey(Kinds.HOST, "machine", address);
     }
 
+    /**
+     * Returns a context with a made-up host for each address that is tried, so that the usual connections can reach it.
+     */
     private ReadContext reads() {
         State hosts = State.empty(state.lineage(), state.topology());
         for (String address : tried) {

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
     private static final Pattern USER_DATA =
             Pattern.compile("(?i).*(user[_.-]?data|custom_data|startup[_-]script|cloud_?init).*");
 
-    /** What a script may do to a swarm, and what does that now. */
+    /** Something that a script may do to a swarm, and the feature of skep that replaces it. */
     private record Task(Pattern script, String does, String replacement) {
 
         Task(String script, String does, String replacement) {
@@ -108,7 +109,10 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
                 .toList();
     }
 
-    /** A downloaded file may not be edited, but its module takes the user data from its caller as a rule. */
+    /**
+     * Says where to edit a resource's user data. A downloaded module must not be edited, but usually takes the user
+     * data from its caller.
+     */
     private static String placeOf(Resource resource) {
         return resource.location().startsWith(ModuleCache.DIRECTORY + "/")
                 ? "that the downloaded module gives " + withoutKeys(resource.address())
@@ -132,24 +136,26 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
 
     /** Returns the text of a provisioner, and of the files that it names. */
     private String withScripts(SourceRange range) {
-        String text = textAt(range);
-        return text
-                + FILE_NAME
-                        .matcher(text)
-                        .results()
-                        .map(name -> (name.group(1) == null
-                                        ? directory
-                                        : directory.resolve(range.file()).resolveSibling(""))
-                                .resolve(name.group(2)))
-                        .filter(Files::isRegularFile)
-                        .map(file -> {
-                            try (InputStream input = Files.newInputStream(file)) {
-                                return "\n" + UserFiles.decodeLeniently(input.readNBytes(MAX_SCRIPT_BYTES));
-                            } catch (IOException _) {
-                                return ""; // The provisioner is named all the same.
-                            }
-                        })
-                        .collect(Collectors.joining());
+        String provisioner = textAt(range);
+        StringBuilder text = new StringBuilder(provisioner);
+        Matcher name = FILE_NAME.matcher(provisioner);
+        while (name.find()) {
+            boolean isRelativeToModule = name.group(1) != null;
+            Path base = isRelativeToModule ? directory.resolve(range.file()).resolveSibling("") : directory;
+            Path file = base.resolve(name.group(2));
+            if (Files.isRegularFile(file)) {
+                text.append(readScript(file));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String readScript(Path file) {
+        try (InputStream input = Files.newInputStream(file)) {
+            return "\n" + UserFiles.decodeLeniently(input.readNBytes(MAX_SCRIPT_BYTES));
+        } catch (IOException _) {
+            return ""; // The report still lists the provisioner, only without what the script does.
+        }
     }
 
     private String textAt(SourceRange range) {

@@ -27,8 +27,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the {@code host} blocks for matched nodes. A block of VMs that are all nodes gets one host block with the same instances, so that
- * its {@code count} or {@code for_each} goes on deciding the size of the swarm. Not thread-safe.
+ * Writes the {@code host} blocks for the nodes of a swarm that is taken over from Terraform.
+ *
+ * <p>If every instance of a block of VMs is a node, they share one host block. The VMs' {@code count} or {@code
+ * for_each} then goes on deciding the size of the swarm:
+ *
+ * <pre>{@code
+ * host "worker" {
+ *   count = length(hcloud_server.worker)
+ *   driver "provider" {
+ *     resource = hcloud_server.worker[count.index]
+ *     address  = hcloud_server.worker[count.index].ipv4_address
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Every other node gets a block of its own. Not thread-safe.
  */
 public final class VmHostBlocks {
 
@@ -53,24 +67,37 @@ public final class VmHostBlocks {
         this.login = login;
         this.found = ObjectAddress.in(state);
         this.jump = login.jump().flatMap(address -> addJumpHost(address, matches));
-        matches.stream()
+        Map<String, List<NodeMatch>> byVmBlock = matches.stream()
                 .filter(match ->
                         match.resource().isPresent() && !match.resource().equals(jump.map(JumpVm::vm)))
-                .collect(Collectors.groupingBy(match -> blockOf(vm(match)), TreeMap::new, Collectors.toList()))
-                .forEach((block, group) -> {
-                    if (!addRepeated(block, group)) {
-                        group.forEach(this::addSingle);
-                        if (!vm(group.getFirst()).toString().equals(block)) {
-                            notes.add("Each node of " + block + " has a host block of its own. A further VM joins the"
-                                    + " swarm only if you write one for it.");
-                        }
-                    }
-                });
-        matches.stream().filter(match -> match.resource().isEmpty()).forEach(match -> {
-            String label = HostBlockLabels.unique(match.node().hostname(), blocks);
-            blocks.put(label, HostLogin.genericHost(label, match.addresses().getFirst(), loginText()));
-            hosts.put(Address.of(Kinds.HOST, label), match);
-        });
+                .collect(Collectors.groupingBy(match -> blockOf(vm(match)), TreeMap::new, Collectors.toList()));
+        byVmBlock.forEach(this::addGroup);
+        matches.stream().filter(match -> match.resource().isEmpty()).forEach(this::addGeneric);
+    }
+
+    private void addGroup(String vmBlock, List<NodeMatch> group) {
+        if (addRepeated(vmBlock, group)) {
+            return;
+        }
+        group.forEach(this::addSingle);
+        boolean hasInstanceKeys = !vm(group.getFirst()).toString().equals(vmBlock);
+        if (hasInstanceKeys) {
+            notes.add("Each node of " + vmBlock + " has a host block of its own. A further VM joins the"
+                    + " swarm only if you write one for it.");
+        }
+    }
+
+    private void addGeneric(NodeMatch match) {
+        String label = HostBlockLabels.unique(match.node().hostname(), blocks);
+        blocks.put(label, HostLogin.genericHost(label, match.addresses().getFirst(), loginText()));
+        hosts.put(Address.of(Kinds.HOST, label), match);
+    }
+
+    /** Returns the reference to an address, with an expression such as {@code each.key} in place of one key. */
+    private static String referenceWithKey(Address address, String key, String expression) {
+        return reference(address.levels().stream()
+                .map(level -> level.key().equals(Optional.of(key)) ? level.keyed(Optional.of(expression)) : level)
+                .toList());
     }
 
     /** Returns the formatted blocks, without their engines and nodes. */
@@ -131,7 +158,10 @@ public final class VmHostBlocks {
         return levels.stream().map(Address::reference).collect(Collectors.joining("."));
     }
 
-    /** Adds one block for the whole group, if it has every instance of its VMs' block, and their settings read alike. */
+    /**
+     * Adds one host block for the whole group, and returns true. That is possible if the group has every instance of
+     * its block of VMs, and the same settings fit them all.
+     */
     private boolean addRepeated(String block, List<NodeMatch> group) {
         List<Address> levels = vm(group.getFirst()).levels();
         List<Address> keyed =
@@ -147,18 +177,11 @@ public final class VmHostBlocks {
         Function<NodeMatch, String> keyOf =
                 match -> vm(match).levels().get(depth).key().orElseThrow();
         String key = counted ? "count.index" : "each.key";
-        Function<NodeMatch, Function<Address, String>> references =
-                match -> address -> reference(address.levels().stream()
-                        .map(level -> level.key().equals(Optional.of(keyOf.apply(match)))
-                                ? level.keyed(Optional.of(key))
-                                : level)
-                        .toList());
-        Optional<String> settings = settings(group.getFirst(), references.apply(group.getFirst())).stream()
-                .filter(text -> group.stream()
-                        .allMatch(match ->
-                                settings(match, references.apply(match)).contains(text)))
-                .findFirst();
-        if (settings.isEmpty()) {
+        Function<NodeMatch, List<String>> possibleSettings =
+                match -> settings(match, address -> referenceWithKey(address, keyOf.apply(match), key));
+        List<String> commonSettings = new ArrayList<>(possibleSettings.apply(group.getFirst()));
+        group.forEach(match -> commonSettings.retainAll(possibleSettings.apply(match)));
+        if (commonSettings.isEmpty()) {
             return false;
         }
         String label = HostBlockLabels.unique(
@@ -178,7 +201,7 @@ public final class VmHostBlocks {
                         label,
                         (counted ? "count = length(" + all + ")\n" : "for_each = toset(keys(" + all + "))\n")
                                 + (clashes ? "name = \"" + label + "-${each.key}\"\n" : "") + "\n",
-                        settings.get() + loginText()));
+                        commonSettings.getFirst() + loginText()));
         return true;
     }
 

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What replacing a volume's data takes and interrupts, whether the data comes from a snapshot or an old copy.
+ * Checks and describes a restore that replaces the data of an existing volume, from a snapshot or from an old copy.
  *
- * @param host where the volume will be. A lost one returns on the host that the topology names.
+ * @param host the host that gets the data. For a lost volume, that is the host that the topology names.
  */
 record InPlaceRestore(ReadContext context, State state, VolumeHealth volume, Address host) {
 
@@ -69,17 +69,19 @@ record InPlaceRestore(ReadContext context, State state, VolumeHealth volume, Add
                 && LocalVolumeSpec.mountedBy(ServiceSpec.of(service.values())).contains(volume.name());
     }
 
-    /** The pause replaces the tasks, and Swarm removes their anonymous volumes with them. */
+    /** The pause replaces the services' tasks, and Swarm removes a task's anonymous volumes with it. */
     private String describeLosses() throws InterruptedException {
         Optional<LocalVolumeSpec> inUse = AnonymousVolumes.inUse(context.observed(volume.address()));
+        if (inUse.isEmpty()) {
+            return "";
+        }
         try {
-            return inUse.isEmpty()
-                    ? ""
-                    : AnonymousVolumes.Users.read(context, inUse.get().hostAddress(), volume.name()).written().stream()
-                            .map(written ->
-                                    "\nLost for good: what " + written.service() + " has written to its image's VOLUME "
-                                            + written.path() + ", which is outside this volume. " + written.advice())
-                            .collect(Collectors.joining());
+            AnonymousVolumes.Users users =
+                    AnonymousVolumes.Users.read(context, inUse.get().hostAddress(), volume.name());
+            return users.written().stream()
+                    .map(written -> "\nLost for good: what " + written.service() + " has written to its image's VOLUME "
+                            + written.path() + ", which is outside this volume. " + written.advice())
+                    .collect(Collectors.joining());
         } catch (RemoteException e) {
             throw new UserError(
                     "The tasks that use volume " + volume.name() + " cannot be read: " + e.getMessage(),

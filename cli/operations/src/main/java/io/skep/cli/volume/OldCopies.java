@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The old copies on all hosts. Changes nothing: it returns steps, or a {@link UserError} that says why there are none.
+ * The old copies on all hosts. An old copy is the data that a host keeps, under a name such as {@code
+ * db.old-20270105-031500}, after a volume was removed, moved or restored.
+ *
+ * <p>This class changes nothing. It returns the step that restores or erases a copy, or throws a {@link UserError}.
  *
  * @param copies by volume, oldest first
  * @param unread the hosts that could not be asked, which may have further copies
@@ -63,13 +66,9 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
                 .filter(copy -> host.map(copy.host()::equals).orElse(true))
                 .toList();
         if (found.size() > 1) {
+            List<String> hosts = found.stream().map(copy -> copy.host().label()).toList();
             throw new UserError(
-                    "Several hosts have an old copy named " + name + ": "
-                            + Wording.list(
-                                    found.stream()
-                                            .map(copy -> copy.host().label())
-                                            .toList(),
-                                    5) + ".",
+                    "Several hosts have an old copy named " + name + ": " + Wording.list(hosts, 5) + ".",
                     NextStep.manual("Choose one with -host."));
         } else if (found.isEmpty()) {
             throw new UserError(describeMissing(name), NextStep.skep("volume", "list"));
@@ -82,13 +81,15 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
                 .filter(copy -> copy.volume().equals(name))
                 .map(OldCopy::name)
                 .toList();
-        return "There is no old copy named " + name + "."
-                + (ofVolume.isEmpty() ? "" : " Volume " + name + " has " + Wording.list(ofVolume, 5) + ".")
-                + (unread.isEmpty()
-                        ? ""
-                        : " The copies on "
-                                + Wording.list(
-                                        unread.stream().map(Address::label).toList(), 5) + " could not be read.");
+        String message = "There is no old copy named " + name + ".";
+        if (!ofVolume.isEmpty()) {
+            message += " Volume " + name + " has " + Wording.list(ofVolume, 5) + ".";
+        }
+        if (!unread.isEmpty()) {
+            List<String> hosts = unread.stream().map(Address::label).toList();
+            message += " The copies on " + Wording.list(hosts, 5) + " could not be read.";
+        }
+        return message;
     }
 
     /** Plans to give a copy's data to the volume that the user named, which may have been removed. */

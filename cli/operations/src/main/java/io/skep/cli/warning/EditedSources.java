@@ -15,7 +15,10 @@ public final class EditedSources {
 
     private EditedSources() {}
 
-    /** Returns a warning if a file of the plan is in the directory with another text. A plan needs none of its files. */
+    /**
+     * Returns a warning if one of the plan's source files now has another text. A missing file is fine, because a saved
+     * plan is self-contained.
+     */
     public static List<Diagnostic> check(Plan plan, Path directory) {
         List<String> edited = plan.sources().entrySet().stream()
                 .filter(source -> differs(directory.resolve(source.getKey()), source.getValue()))
@@ -30,14 +33,14 @@ public final class EditedSources {
                 .withHint("To apply them too, run `skep apply` without a file afterwards."));
     }
 
-    /** A checkout on another system may have other line endings. */
+    /** Compares line by line, because a checkout on another system may have other line endings. */
     private static boolean differs(Path file, String saved) {
         try {
-            return Files.isRegularFile(file)
-                    && !UserFiles.readText(file)
-                            .lines()
-                            .toList()
-                            .equals(saved.lines().toList());
+            if (!Files.isRegularFile(file)) {
+                return false;
+            }
+            List<String> lines = UserFiles.readText(file).lines().toList();
+            return !lines.equals(saved.lines().toList());
         } catch (IOException _) {
             return true; // It was readable when the plan was saved.
         }

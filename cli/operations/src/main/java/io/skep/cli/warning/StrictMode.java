@@ -7,11 +7,11 @@ import io.skep.plans.hcl.diagnostic.WarningTag;
 import io.skep.plans.warning.Acceptance;
 import java.util.List;
 
-/** What {@code -strict} demands. */
+/** Implements {@code -strict}, which rejects a plan that has a hazard that the topology does not accept. */
 public final class StrictMode {
     private StrictMode() {}
 
-    /** Throws {@link PreflightFailure} if one of the warnings, from which the accepted ones are removed, is a hazard. */
+    /** Throws {@link PreflightFailure} if one of the warnings is a hazard. The caller has removed the accepted ones. */
     public static void requireNoHazard(List<Diagnostic> unaccepted) {
         List<String> ids = unaccepted.stream()
                 .flatMap(warning -> warning.tag().stream())

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which diagnostics a command shows, and in which order: none that the topology accepts, each once, and the
- * worst last, where the reader looks. Errors always pass, and come after all warnings.
+ * Decides which diagnostics a command shows, and in which order. It drops the warnings that the topology accepts,
+ * merges duplicates, and puts the worst last, where they stay on the screen. Errors are never dropped, and come after
+ * all warnings.
  */
 public record WarningSelection(List<Acceptance> acceptances) {
     /** The selection for a topology that accepts nothing. */
@@ -43,22 +44,31 @@ public record WarningSelection(List<Acceptance> acceptances) {
         return merged(remaining).stream().sorted(WORST_LAST).toList();
     }
 
-    /** The notice that a closed port may be meant would contradict the hazard that it must be open. */
+    /**
+     * Returns whether this is the notice about a closed port, and there is also a hazard about the same resources. The
+     * notice says that the closed port may be intended, which would contradict the hazard.
+     */
     private static boolean isSuperseded(Diagnostic diagnostic, List<Diagnostic> all) {
-        return SettingWarnings.PUBLISHED_PORT_CLOSED.matches(diagnostic)
-                && all.stream()
-                        .filter(ServiceWarnings.PUBLIC_PORT_CLOSED::matches)
-                        .anyMatch(hazard -> hazard.tag()
-                                .map(WarningTag::resources)
-                                .equals(diagnostic.tag().map(WarningTag::resources)));
+        if (!SettingWarnings.PUBLISHED_PORT_CLOSED.matches(diagnostic)) {
+            return false;
+        }
+        Optional<List<String>> resources = diagnostic.tag().map(WarningTag::resources);
+        return all.stream()
+                .filter(ServiceWarnings.PUBLIC_PORT_CLOSED::matches)
+                .anyMatch(hazard -> hazard.tag().map(WarningTag::resources).equals(resources));
     }
 
-    /** Returns what a command that makes no plan shows of the topology's diagnostics. It leaves notices to the plan. */
+    /**
+     * Returns the topology's diagnostics for a command that makes no plan. Notices that a plan would show are left out.
+     */
     public List<Diagnostic> withoutPlan(List<Diagnostic> ofTopology) {
         return unaccepted(withoutNoticesOfPlans(ofTopology));
     }
 
-    /** Returns what {@code validate} shows. Only a plan can tell whether an acceptance is needed, but not of a wrong ID. */
+    /**
+     * Returns what {@code validate} shows. It reports an accepted ID that does not exist. Only a plan can tell whether
+     * a valid acceptance is unused.
+     */
     public List<Diagnostic> forValidation(List<Diagnostic> diagnostics) {
         Stream<Diagnostic> unknown = acceptances.stream()
                 .filter(acceptance -> WarningCatalog.find(acceptance.id()).isEmpty())
@@ -76,7 +86,9 @@ public record WarningSelection(List<Acceptance> acceptances) {
         List<Diagnostic> all = new ArrayList<>(options.usesTopology() ? ofTopology : withoutNoticesOfPlans(ofTopology));
         all.addAll(plan.warnings());
         all.addAll(ofChecks);
-        if (options.mode() == PlanOptions.Mode.NORMAL && !options.isPartial() && options.refresh()) {
+        boolean raisesEveryWarning =
+                options.mode() == PlanOptions.Mode.NORMAL && !options.isPartial() && options.refresh();
+        if (raisesEveryWarning) {
             all.addAll(unusedAcceptances(all));
         }
         return plan.withWarnings(unaccepted(all), acceptances);
@@ -84,13 +96,13 @@ public record WarningSelection(List<Acceptance> acceptances) {
 
     private static List<Diagnostic> withoutNoticesOfPlans(List<Diagnostic> diagnostics) {
         return diagnostics.stream()
-                .filter(diagnostic -> diagnostic.risk().isHazard()
-                        || diagnostic
-                                .tag()
-                                .flatMap(tag -> WarningCatalog.find(tag.id()))
-                                .filter(WarningType::raisedByPlans)
-                                .isEmpty())
+                .filter(diagnostic -> !isNoticeOfPlans(diagnostic))
                 .toList();
+    }
+
+    private static boolean isNoticeOfPlans(Diagnostic diagnostic) {
+        Optional<WarningType> type = diagnostic.tag().flatMap(tag -> WarningCatalog.find(tag.id()));
+        return !diagnostic.risk().isHazard() && type.isPresent() && type.get().raisedByPlans();
     }
 
     /** An entry in a module is read once for each instance, and is used if any of them needs it. */
@@ -99,10 +111,13 @@ public record WarningSelection(List<Acceptance> acceptances) {
                 .filter(WarningSelection::isExpectedInPlans)
                 .collect(Collectors.groupingBy(Acceptance::location, LinkedHashMap::new, Collectors.toList()));
         return byEntry.values().stream()
-                .filter(instances ->
-                        instances.stream().noneMatch(each -> warnings.stream().anyMatch(each::accepts)))
+                .filter(instances -> !acceptsAny(instances, warnings))
                 .map(instances -> unusedWarning(instances.getFirst()))
                 .toList();
+    }
+
+    private static boolean acceptsAny(List<Acceptance> instances, List<Diagnostic> warnings) {
+        return instances.stream().anyMatch(acceptance -> warnings.stream().anyMatch(acceptance::accepts));
     }
 
     private static boolean isExpectedInPlans(Acceptance acceptance) {
@@ -133,7 +148,7 @@ public record WarningSelection(List<Acceptance> acceptances) {
                                 : "Remove the entry, or move it to the block that the warning is about.");
     }
 
-    /** Makes one of the warnings that read the same, such as those about the instances of a block. */
+    /** Merges the warnings that have the same text, such as those about the instances of one block. */
     private static List<Diagnostic> merged(List<Diagnostic> diagnostics) {
         List<Diagnostic> merged = new ArrayList<>();
         Map<String, Integer> positions = new LinkedHashMap<>();

@@ -30,8 +30,8 @@ final class TakeoverFixtures {
 
         Project unfinished = project(fixtures.resolve("takeover-unfinished"));
         try (PendingFiles files = new PendingFiles(unfinished.directory(), unfinished.file(".skep"))) {
-            files.write("main.tf", "", false);
-            files.write("extra.tf", "resource \"terraform_data\" \"extra\" {}\n", false);
+            files.write("main.tf", "");
+            files.write("extra.tf", "resource \"terraform_data\" \"extra\" {}\n");
         }
     }
 

@@ -19,7 +19,10 @@ final class Ec2CapacityCheck {
 
     private static final int DEFAULT_RULE_QUOTA = 60;
 
-    /** The refusals of a dry run that neither other credentials nor an earlier step of the apply can lift. */
+    /**
+     * The error codes of a dry run that make the plan fail. Other credentials or an earlier step of the apply might fix
+     * any other error.
+     */
     private static final Set<String> FINAL_REFUSALS = Set.of(
             "Blocked",
             "InvalidBlockDeviceMapping",
@@ -76,7 +79,10 @@ final class Ec2CapacityCheck {
         }
     }
 
-    /** A plan must not generate the key, and the apply may write a configured one. */
+    /**
+     * Returns a public key for the dry run: the configured one if its file exists, and otherwise a throwaway key. A
+     * plan must not create the real key.
+     */
     private static String loginKeyOrStandIn(Site site) {
         Ec2KeyPair keyPair = Ec2KeyPair.of(site);
         return keyPair.configuredFile().filter(Files::exists).isPresent()
@@ -105,7 +111,7 @@ final class Ec2CapacityCheck {
             if (settings.vpc().isPresent() || settings.subnet().isPresent()) {
                 throw e;
             }
-            return Optional.empty(); // Either may be set, but not known yet.
+            return Optional.empty(); // The vpc or the subnet may be set to a value that is not known yet.
         } catch (Ec2ApiException e) {
             warnIfForbidden("the subnet", e);
             return Optional.empty();
@@ -117,13 +123,13 @@ final class Ec2CapacityCheck {
         try {
             List<String> offering = Ec2Placement.zonesOffering(launcher.region(), settings.instanceType());
             if (!offering.contains(zone)) {
+                String zoneSetting = settings.zones().isEmpty() ? "subnet" : "zones";
+                String alternative = offering.isEmpty()
+                        ? " or region."
+                        : ", or place the host in " + String.join(" or ", offering) + " with " + zoneSetting + ".";
                 throw new UserError("instance_type: " + zone + ", the zone of host "
-                        + launcher.tag().name()
-                        + ", does not offer " + settings.instanceType() + ". Choose another instance_type"
-                        + (offering.isEmpty()
-                                ? " or region."
-                                : ", or place the host in " + String.join(" or ", offering) + " with "
-                                        + (settings.zones().isEmpty() ? "subnet." : "zones.")));
+                        + launcher.tag().name() + ", does not offer " + settings.instanceType()
+                        + ". Choose another instance_type" + alternative);
             }
         } catch (Ec2ApiException e) {
             warnIfForbidden("which zones offer " + settings.instanceType(), e);
@@ -136,7 +142,7 @@ final class Ec2CapacityCheck {
         try {
             launcher.dryRun(new AmiSelector(launcher.region()).select(settings), placement);
         } catch (UserError e) {
-            // The account check has warned that no image matches, and has left open that image_owner is not known yet.
+            // No image matches, perhaps because image_owner is not known yet. The account check has already warned.
             untestable.add("an image matches " + settings.image().orElse("the default"));
         } catch (Ec2ApiException e) {
             if (e.retryable()) {

@@ -21,8 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that a plan's new instances fit into the quotas of their regions. Where an amount is in doubt, it counts the
- * least that an instance needs and the most that its predecessor frees, so that a refusal is certain.
+ * Checks that a plan's new instances fit into the quotas of their regions.
+ *
+ * <p>It refuses a plan only if a quota is certain to be exceeded. Where an amount is uncertain, it therefore counts the
+ * least that a new instance needs, and the most that a replaced instance frees.
  */
 final class GoogleCapacityCheck {
 
@@ -58,6 +60,7 @@ final class GoogleCapacityCheck {
         }
     }
 
+    /** The range within which an instance's use of a quota lies. */
     private record Amount(double least, double most) {
 
         static final Amount UNKNOWN = new Amount(0, Double.POSITIVE_INFINITY);

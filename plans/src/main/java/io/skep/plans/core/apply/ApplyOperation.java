@@ -82,7 +82,10 @@ public final class ApplyOperation {
         this.readBack = readBack;
     }
 
-    /** Returns a copy that reads back what it touched, for its result and the history. */
+    /**
+     * Returns a copy that reads the hosts before and after the steps, to report what really restarted, moved or
+     * stopped.
+     */
     public ApplyOperation readingBack(ReadBack reader) {
         return new ApplyOperation(context, stopSignal, preflight, name, reader);
     }
@@ -109,23 +112,22 @@ public final class ApplyOperation {
         try (StateLock _ = context.store().lock(name, context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
-            RefreshSnapshot refresh = planned.isPresent() && canReuseRefresh(plan)
-                    ? planned.get()
-                    : refreshAsPlanned(stored, plan, staleCheck);
+            boolean reusesRefresh = planned.isPresent() && canReuseRefresh(plan);
+            RefreshSnapshot refresh = reusesRefresh ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             staleCheck.checkSecrets(
                     new DeferredValues(context.resolver(), refresh.outputs()::get, context.redactor()::register));
             State state = withUpdates(stored, plan.metadata().stateUpdates());
             RefreshView view =
                     new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
-            try (BoundedReadBack watch = new BoundedReadBack(readBack, plan, view, stopSignal)) {
+            try (BoundedReadBack boundedReadBack = new BoundedReadBack(readBack, plan, view, stopSignal)) {
                 // The baseline is read during the preflight checks, except in a run that has to be deterministic.
                 if (context.parallelism() == 1) {
-                    watch.awaitBaseline();
+                    boundedReadBack.awaitBaseline();
                 }
                 checkPreflight(plan, state, refresh);
-                watch.awaitBaseline();
+                boundedReadBack.awaitBaseline();
                 Execution execution = new Execution(plan, stored, state, refresh);
-                return execution.changesNothing() ? execution.checkConditions() : execution.run(watch);
+                return execution.changesNothing() ? execution.checkConditions() : execution.run(boundedReadBack);
             }
         } catch (JournalWriter.WriteException e) {
             throw e.unwrap();
@@ -157,12 +159,7 @@ public final class ApplyOperation {
         List<JournalEntry> otherUpdates = new ArrayList<>(plan.metadata().stateUpdates());
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
-        // A data source that the plan reads in a step is not ready to be read yet.
-        TreeMap<Address, Resource> desired = new TreeMap<>(plan.desired());
-        plan.changes().stream()
-                .filter(change ->
-                        change instanceof Change.Create && change.address().is(Kinds.DATA))
-                .forEach(change -> desired.remove(change.address()));
+        SortedMap<Address, Resource> desired = withoutDeferredDataSources(plan);
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoredParts.fromStored(plan.metadata().forecasts()))
                 .refresh(state, desired, plan.topology());
@@ -173,21 +170,34 @@ public final class ApplyOperation {
         return refresh;
     }
 
-    /** A state update may put a plain value in place of a digest, which masked the observed one at plan time. */
+    /** Returns the plan's resources without the data sources that a step reads, because those cannot be read yet. */
+    private static SortedMap<Address, Resource> withoutDeferredDataSources(Plan plan) {
+        TreeMap<Address, Resource> desired = new TreeMap<>(plan.desired());
+        for (Change change : plan.changes()) {
+            if (change instanceof Change.Create && change.address().is(Kinds.DATA)) {
+                desired.remove(change.address());
+            }
+        }
+        return desired;
+    }
+
+    /**
+     * Masks the observed secrets as planning did, so that the two refreshes can be compared. Planning masked every
+     * value of which the stored state had a digest, and one of the plan's state updates may since have replaced that
+     * digest.
+     */
     private static SortedMap<Address, Observed> maskedAsPlanned(
             SortedMap<Address, Observed> observed, State stored, Plan plan) {
         TreeMap<Address, Observed> masked = new TreeMap<>(observed);
-        masked.replaceAll((address, found) -> found instanceof Observed.Present(Entries values, Entries outputs)
-                        && !plan.metadata().moves().containsKey(address)
-                ? new Observed.Present(
-                        SecretMasking.mask(
-                                values,
-                                Entries.NONE,
-                                stored.resource(address)
-                                        .map(ResourceState::spec)
-                                        .orElse(Entries.NONE)),
-                        outputs)
-                : found);
+        observed.forEach((address, found) -> {
+            boolean isMoved = plan.metadata().moves().containsKey(address);
+            if (!isMoved && found instanceof Observed.Present(Entries values, Entries outputs)) {
+                Entries storedSpec =
+                        stored.resource(address).map(ResourceState::spec).orElse(Entries.NONE);
+                masked.put(
+                        address, new Observed.Present(SecretMasking.mask(values, Entries.NONE, storedSpec), outputs));
+            }
+        });
         return masked;
     }
 
@@ -240,18 +250,19 @@ public final class ApplyOperation {
                     && entries.outputEntries(state).isEmpty();
         }
 
+        /** Ends an apply that has no steps. Only its conditions and checks can fail. */
         ApplyResult checkConditions() {
             List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
             return new ApplyResult(
                     state, List.of(), failures, List.of(), false, conditions.evaluateChecks(), List.of());
         }
 
-        ApplyResult run(BoundedReadBack watch) {
+        ApplyResult run(BoundedReadBack boundedReadBack) {
             Journal journal = context.store().openJournal(stored, plan.topology(), PlanFile.checksum(plan, json));
             JournalWriter writer = recordStart(journal);
             PlanExecutor.ExecutionResult result = executeSteps(writer);
             recordEnd(writer, result);
-            List<RunFinding> findings = watch.findings(reach(result), context.redactor());
+            List<RunFinding> findings = boundedReadBack.findings(reach(result), context.redactor());
             journal.report(findings);
             journal.close(writer.state());
             return report(writer.state(), result, findings);
@@ -292,9 +303,10 @@ public final class ApplyOperation {
                     deleted::contains,
                     resourcesAfterPlan());
             StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal);
+            boolean destroysEverything = plan.desired().isEmpty();
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),
-                            plan.desired().isEmpty(),
+                            destroysEverything,
                             runner,
                             context.parallelism(),
                             stopSignal,
@@ -318,15 +330,23 @@ public final class ApplyOperation {
         }
 
         private void recordEnd(JournalWriter writer, PlanExecutor.ExecutionResult result) {
-            List<JournalEntry> last =
-                    new ArrayList<>(isComplete(result) ? entries.outputEntries(writer.state()) : List.of());
-            if (!isComplete(result)) {
+            List<JournalEntry> last = new ArrayList<>();
+            if (isComplete(result)) {
+                last.addAll(entries.outputEntries(writer.state()));
+            } else {
                 last.addAll(UnfinishedReplacements.undo(writer.state(), Set.of()));
             }
             last.addAll(entries.passiveEntries(writer.state(), json));
-            last.add(new JournalEntry.Closed(
-                    isComplete(result) ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
+            last.add(new JournalEntry.Closed(outcomeName(result)));
             writer.append(last);
+        }
+
+        /** Returns the word with which the journal records how the apply ended. */
+        private String outcomeName(PlanExecutor.ExecutionResult result) {
+            if (isComplete(result)) {
+                return "complete";
+            }
+            return wasInterrupted(result) ? "stopped" : "failed";
         }
 
         private ApplyResult report(State after, PlanExecutor.ExecutionResult result, List<RunFinding> findings) {
@@ -342,9 +362,10 @@ public final class ApplyOperation {
                     .toList());
             List<Diagnostic> warnings = new ArrayList<>();
             if (isComplete(result)) {
-                failures.addAll(conditions.checkUntouched(plan.steps().stream()
+                Set<Address> changed = plan.steps().stream()
                         .map(entry -> entry.step().address())
-                        .collect(Collectors.toSet())));
+                        .collect(Collectors.toSet());
+                failures.addAll(conditions.checkUntouched(changed));
                 warnings.addAll(conditions.evaluateChecks());
             }
             return new ApplyResult(

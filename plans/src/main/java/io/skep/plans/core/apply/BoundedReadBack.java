@@ -21,7 +21,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs a {@link ReadBack} on threads of its own, so that it can neither fail an apply nor keep it from ending. */
+/**
+ * Runs a {@link ReadBack} on other threads and with a time limit. Its findings are only a report, so a failure or a
+ * hanging host must neither fail the apply nor keep it from ending.
+ */
 final class BoundedReadBack implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -75,7 +78,7 @@ final class BoundedReadBack implements AutoCloseable {
         return task;
     }
 
-    /** A stop request that arrives meanwhile gives the read up. */
+    /** Waits for a read. Gives it up at the time limit, or if the user asks skep to stop meanwhile. */
     private <T> T await(FutureTask<T> task) throws NotRead {
         stopSignal.onRequest(() -> task.cancel(true));
         Duration limit = stopSignal.requestCount() > 1 ? LIMIT_AFTER_SECOND_STOP : LIMIT;
@@ -86,7 +89,8 @@ final class BoundedReadBack implements AutoCloseable {
         } catch (TimeoutException | CancellationException e) {
             throw new NotRead("skep did not wait for their answers", e);
         } catch (InterruptedException e) {
-            // As for the executor, an interrupt is a stop. Left set, it would close the journal's file channel.
+            // An interrupt counts as two stop requests, as in PlanExecutor. The thread's flag stays cleared,
+            // because it would close the journal's file channel.
             stopSignal.request();
             stopSignal.request();
             throw new NotRead("skep did not wait for their answers", e);

@@ -31,10 +31,10 @@ public interface ReadBack {
         List<RunFinding> compare(Reach reach) throws InterruptedException;
     }
 
-    /** Reads what the plan's steps will touch. The context's outputs go on to follow the apply. */
+    /** Reads what the plan's steps will touch. The context stays in use: its outputs change as the steps run. */
     Baseline readBaseline(Plan plan, ReadContext context) throws InterruptedException;
 
-    /** Returns what the steps alone tell, for an apply that could not read back. */
+    /** Returns the findings that follow from the steps alone, for when reading back has failed. */
     default List<RunFinding> presume(Reach reach) {
         return List.of();
     }

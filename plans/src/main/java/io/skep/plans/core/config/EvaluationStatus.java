@@ -14,27 +14,30 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How a topology depends on the values that a plan knows. A reference to a resource stays a {@link Value.Later} in a spec, for the
- * planner to resolve. Where evaluation needs the value itself, as {@code count} does, it asks. The first evaluation gets no answer,
- * and each later one gets those of the plan so far, until no answer changes.
+ * Says whether a topology is fully evaluated, and lets the planner evaluate it again once more values are known.
+ *
+ * <p>Most references to a resource stay a {@link Value.Later} in a spec, for the planner to resolve. Some expressions
+ * need the value at once: {@code count = length(data.dns_a_record_set.web.addrs)} decides which resources exist. The
+ * first evaluation has no values, and leaves that block out. Each later evaluation gets the values of the plan so far,
+ * until they stop changing.
  *
  * @param unresolved the blocks and modules that are left out, because they or their dependencies could not be evaluated
- * @param diagnostics the errors and warnings that have not been shown. They hold only if the answers are current.
- * @param isCurrent tells whether these values give the answers that the evaluation got
- * @param again evaluates the topology with these values
+ * @param diagnostics the errors and warnings that have not been shown yet. Another evaluation replaces them.
+ * @param isCurrent implements {@link #holdsFor}
+ * @param evaluator implements {@link #reevaluateWith}
  */
 public record EvaluationStatus(
         SortedSet<Address> unresolved,
         List<Diagnostic> diagnostics,
         Predicate<UnaryOperator<Value>> isCurrent,
-        Function<UnaryOperator<Value>, Topology> again) {
+        Function<UnaryOperator<Value>, Topology> evaluator) {
 
-    /** That of a topology which asked for nothing. */
+    /** The status of a topology that needs no value of any resource. */
     public static final EvaluationStatus FINAL = new EvaluationStatus(new TreeSet<>(), List.of(), _ -> true, _ -> {
         throw new IllegalStateException("a final evaluation is always current");
     });
 
-    /** Marks the error of a block whose instances depend on what these resources get only at apply. */
+    /** Marks the error of a block that needs values which the listed resources get only at apply. */
     public record Awaits(List<String> resources) implements Diagnostic.Extra {
         /** Returns the mark for the resources on which the unknown parts of these values depend. */
         public static Awaits of(List<Value> values) {
@@ -64,9 +67,19 @@ public record EvaluationStatus(
         }
     }
 
-    /** Returns whether the evaluation depends on any value of a resource. */
-    public boolean asked() {
+    /** Returns whether the evaluation needed the value of any resource, so that a plan may change its result. */
+    public boolean needsResourceValues() {
         return !isCurrent.equals(FINAL.isCurrent);
+    }
+
+    /** Returns whether evaluating with these values would give the same topology. */
+    public boolean holdsFor(UnaryOperator<Value> values) {
+        return isCurrent.test(values);
+    }
+
+    /** Evaluates the topology's files again, with these values of its resources. */
+    public Topology reevaluateWith(UnaryOperator<Value> values) {
+        return evaluator.apply(values);
     }
 
     public boolean isComplete() {
@@ -78,10 +91,10 @@ public record EvaluationStatus(
         SortedSet<Address> blocks = new TreeSet<>(unresolved);
         blocks.add(block);
         return new EvaluationStatus(
-                blocks, Stream.concat(diagnostics.stream(), Stream.of(error)).toList(), isCurrent, again);
+                blocks, Stream.concat(diagnostics.stream(), Stream.of(error)).toList(), isCurrent, evaluator);
     }
 
     public EvaluationStatus withDiagnostics(List<Diagnostic> others) {
-        return new EvaluationStatus(unresolved, others, isCurrent, again);
+        return new EvaluationStatus(unresolved, others, isCurrent, evaluator);
     }
 }

@@ -7,7 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Prepares the inputs of shipped modules for a plan. They are only shown, so they keep nothing of a hidden value. */
+/**
+ * Prepares the inputs of the modules that ship with skep, such as {@code skep/caddy}, for display in a plan. Sensitive
+ * and unknown values become placeholders that reveal nothing.
+ */
 public final class ModuleInputs {
     private static final Value SENSITIVE = new Value.Masked("", new Value.Source("null", Entries.NONE));
 

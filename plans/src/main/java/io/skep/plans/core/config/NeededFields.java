@@ -15,8 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the unknown fields of a block that a plan needs: those that its schema marks, and those that its type reads into a
- * component that allows no unknown value. Evaluation then asks the plan, and names the {@code -target} if need be.
+ * Reports the fields of a block that must be known at plan time, but depend on a value that is known only after apply.
+ *
+ * <p>A field is needed in two cases: its schema marks it with an {@link Attribute.Need}, or the block's type reads it
+ * and gets an {@link UnknownFieldException}. Each report names the resources that the field waits for. The evaluation
+ * then tries again with the plan's values. If those do not help, the user is told which {@code -target} to apply first.
  */
 public final class NeededFields {
     private final EvaluatedBlock block;
@@ -68,22 +71,33 @@ public final class NeededFields {
         }
     }
 
-    /** A setting's {@code self} stands for each of its hosts, under a name that no resource can have. */
+    /**
+     * Returns whether a value is the {@code self} of a host setting. It stands for each of the setting's hosts, under a
+     * name that ends with a tilde.
+     */
     private static boolean isPlaceholder(Value.Origin origin) {
         return origin.resource().endsWith("~");
     }
 
     private void refuse(UnknownField field) {
+        Optional<String> path = attributeHolding(field);
+        Value value = path.map(block::valueAt).orElse(field.value());
+        block.diagnostics().add(error(path.orElse(field.name()), value).with(Awaits.of(List.of(value))));
+    }
+
+    /**
+     * Returns the path of the attribute that an unknown value came from. Several attributes may hold the same value, so
+     * one with the field's name is preferred. There may be none of that name, because a block can pass a value on under
+     * another.
+     */
+    private Optional<String> attributeHolding(UnknownField field) {
         List<String> holders = attributePaths().stream()
                 .filter(path -> field.isIn(block.valueAt(path)))
                 .toList();
-        // Several attributes may have the same expression, and a block may pass a value on under another name.
-        Optional<String> path = holders.stream()
+        return holders.stream()
                 .filter(holder -> ("." + holder).endsWith("." + field.name()))
                 .findFirst()
                 .or(() -> holders.stream().findFirst());
-        Value value = path.map(block::valueAt).orElse(field.value());
-        block.diagnostics().add(error(path.orElse(field.name()), value).with(Awaits.of(List.of(value))));
     }
 
     private Diagnostic error(String path, Value value) {
@@ -94,11 +108,16 @@ public final class NeededFields {
                 block.sourceRanges().getOrDefault(path, block.range()));
     }
 
+    /** Returns the paths of the attributes that the user wrote, such as {@code update.delay}, without those of blocks. */
     private List<String> attributePaths() {
         return block.sourceRanges().keySet().stream()
-                .filter(path ->
-                        block.sourceRanges().subMap(path + ".", path + "/").isEmpty())
+                .filter(path -> !hasNestedPaths(path))
                 .toList();
+    }
+
+    private boolean hasNestedPaths(String path) {
+        // "/" follows "." in ASCII, so this range has every key that starts with the path and a dot.
+        return !block.sourceRanges().subMap(path + ".", path + "/").isEmpty();
     }
 
     private static Attribute.Need needOf(Schema schema, String path) {

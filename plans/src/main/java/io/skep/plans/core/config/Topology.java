@@ -68,19 +68,22 @@ public record Topology(
         return new Topology(name, resources, outputs, sources, variables, digest, directives, replacement);
     }
 
-    /** Applies a function to this topology and to each later evaluation of it, which would undo a change made by {@code with}. */
+    /**
+     * Applies a change to this topology and to every later evaluation of it. A change made by {@code with} is lost when
+     * the topology is evaluated again.
+     */
     public Topology map(UnaryOperator<Topology> change) {
         Topology changed = change.apply(this);
         return changed.with(new EvaluationStatus(
                 changed.evaluation.unresolved(),
                 changed.evaluation.diagnostics(),
                 evaluation.isCurrent(),
-                values -> evaluation.again().apply(values).map(change)));
+                values -> evaluation.reevaluateWith(values).map(change)));
     }
 
     /** Returns the topology as it evaluates with these values of its resources. */
     public Topology evaluatedWith(UnaryOperator<Value> values) {
-        return evaluation.isCurrent().test(values) ? this : evaluation.again().apply(values);
+        return evaluation.holdsFor(values) ? this : evaluation.reevaluateWith(values);
     }
 
     /** Returns a copy with the given name. */

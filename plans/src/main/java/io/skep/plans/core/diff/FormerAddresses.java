@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Follows the {@code moved} blocks of a module instance that goes away. Its objects keep their addresses, but the renamed blocks still
- * decide whether they may be destroyed.
+ * Applies the {@code moved} blocks of a module to the objects of a module instance that is being removed.
+ *
+ * <p>Suppose that a module renames {@code volume.old} to {@code volume.data}, which sets {@code prevent_destroy}, and
+ * the same edit drops {@code module.db["a"]}. No move takes place in the dropped instance, so its volume keeps the old
+ * address. The renamed block must still decide whether that volume may be destroyed.
  */
 public final class FormerAddresses {
 
@@ -25,13 +27,17 @@ public final class FormerAddresses {
         int limit = directives.formerMoves().size() * (directives.moves().size() + 2);
         for (int index = 0; index < Math.min(found.size(), limit); index++) {
             Address current = found.get(index).withoutDeposedSuffix();
-            // The state has already followed the other moves from its own address.
-            Stream.concat(
-                            directives.formerMoves().stream().flatMap(former -> inInstance(former, current).stream()),
-                            index == 0 ? Stream.empty() : directives.moves().stream())
-                    .flatMap(move -> follow(move, current).stream())
-                    .filter(next -> !found.contains(next))
-                    .forEach(found::add);
+            List<Move> moves = new ArrayList<>();
+            directives
+                    .formerMoves()
+                    .forEach(former -> inInstance(former, current).ifPresent(moves::add));
+            // The ordinary moves have already been applied to the first address, which comes from the state.
+            if (index > 0) {
+                moves.addAll(directives.moves());
+            }
+            for (Move move : moves) {
+                follow(move, current).filter(next -> !found.contains(next)).ifPresent(found::add);
+            }
         }
         return found;
     }

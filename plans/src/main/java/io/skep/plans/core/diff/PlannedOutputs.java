@@ -15,7 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Computes the topology's outputs as they are after the apply. A resource that the plan leaves out keeps the values that it has.
+ * Computes the values that the topology's {@code output} blocks will have after the apply. With {@code -target} or
+ * {@code -exclude}, a resource that the plan leaves out contributes its current values.
  *
  * @param selected the changes that the plan makes
  */
@@ -57,6 +58,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
                                 && inputs.outputs(resource).entries().isEmpty());
     }
 
+    /** A full destroy leaves no outputs. A partial one keeps the outputs that use none of the destroyed resources. */
     private SortedMap<String, Value> afterDestroy(Topology topology) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         if (inputs.options().isPartial()) {

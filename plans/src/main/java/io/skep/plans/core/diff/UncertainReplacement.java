@@ -17,8 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the replacement of one of skep's own resources for a value that may well stay the same. A provider that updates an object often
- * declares attributes unknown that it leaves as they are. Those of a new object are taken to differ, as in Terraform.
+ * Reports the replacement of one of skep's own resources that is forced only by an unknown value, which may well stay
+ * the same.
+ *
+ * <p>For example, a provider updates a VM's tags and declares the VM's address unknown until apply. A node that
+ * advertises that address would be replaced, probably for nothing. The values of a new object are taken to differ, as
+ * in Terraform.
  */
 public final class UncertainReplacement {
 
@@ -55,6 +59,7 @@ public final class UncertainReplacement {
                 .withHint("This plan replaces it either way. " + advice));
     }
 
+    /** Returns whether a difference may turn out to be none, once its unknown parts are known. */
     private static boolean mayVanish(Difference difference, Map<Address, Change> changes, PlanInputs inputs) {
         List<Address> sources = OpaqueValues.origins(List.of(difference.after())).stream()
                 .map(Value.Origin::resource)
@@ -62,11 +67,14 @@ public final class UncertainReplacement {
                 .toList();
         return !sources.isEmpty()
                 && !Outline.differ(difference.before(), difference.after())
-                && sources.stream()
-                        .allMatch(source -> source.is(Kinds.DATA)
-                                ? awaitsNothingNew(source, changes, inputs)
-                                : Kinds.isProviderResource(source.kind())
-                                        && changes.get(source) instanceof Change.Update);
+                && sources.stream().allMatch(source -> mayKeepItsValues(source, changes, inputs));
+    }
+
+    private static boolean mayKeepItsValues(Address source, Map<Address, Change> changes, PlanInputs inputs) {
+        if (source.is(Kinds.DATA)) {
+            return awaitsNothingNew(source, changes, inputs);
+        }
+        return Kinds.isProviderResource(source.kind()) && changes.get(source) instanceof Change.Update;
     }
 
     /** A data source that is read late only because of updates may well give what it gave before. */

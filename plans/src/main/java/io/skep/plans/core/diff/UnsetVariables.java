@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The variables of the environment or of an env file that were not set when a resource was read. A block cannot see the state, so
- * it lists them in the spec. The planner takes the list out again, so it is neither shown nor stored.
+ * Stops a plan from erasing a deployed secret just because its variable is not set on this machine.
+ *
+ * <p>For example, a stack was deployed with {@code DB_PASSWORD} from an env file, and a colleague plans without that
+ * file. Only the planner can see the state, so the stack's block lists its unset variables in the spec ({@link #mark}).
+ * The planner checks the list ({@link #check}) and removes it ({@link #unmark}), so it is neither shown nor stored.
  */
 public final class UnsetVariables {
     private static final String ATTRIBUTE = "unset_variables";

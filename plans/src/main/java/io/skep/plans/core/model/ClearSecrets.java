@@ -6,6 +6,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -26,22 +28,22 @@ public final class ClearSecrets {
         return OpaqueValues.texts(spec.get(ATTRIBUTE)).toList();
     }
 
-    /** Returns the resource with those of the texts listed that its address or spec contains. */
+    /** Adds to a resource's list each of the sensitive texts that occurs in its address or its spec. */
     public static Resource mark(Resource resource, Collection<String> texts) {
         List<String> held = texts.stream()
-                .filter(text -> text.length() >= MIN_LENGTH
-                        && Stream.concat(Stream.of(resource.address().toString()), textsAndKeys(resource.spec()))
-                                .anyMatch(plain -> plain.contains(text)))
+                .filter(text -> text.length() >= MIN_LENGTH && holds(resource, text))
                 .toList();
-        return held.isEmpty()
-                ? resource
-                : resource.withSpec(resource.spec()
-                        .with(
-                                ATTRIBUTE,
-                                Values.texts(Stream.concat(in(resource.spec()).stream(), held.stream())
-                                        .distinct()
-                                        .sorted()
-                                        .toList())));
+        if (held.isEmpty()) {
+            return resource;
+        }
+        SortedSet<String> listed = new TreeSet<>(in(resource.spec()));
+        listed.addAll(held);
+        return resource.withSpec(resource.spec().with(ATTRIBUTE, Values.texts(List.copyOf(listed))));
+    }
+
+    private static boolean holds(Resource resource, String text) {
+        return resource.address().toString().contains(text)
+                || textsAndKeys(resource.spec()).anyMatch(plain -> plain.contains(text));
     }
 
     private static Stream<String> textsAndKeys(Value value) {

@@ -12,8 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A kind whose changes another program decides. The planner stays pure: it returns its questions, and plans again with the
- * decisions, until none is open.
+ * A resource type whose changes a Terraform provider decides, instead of skep's planner.
+ *
+ * <p>The planner does no I/O, so it cannot call the provider. It returns a {@link Question} for each such resource. The
+ * caller gets the {@link Decision}s, and runs the planner again until no question is left.
  */
 public interface Deciding {
     /** The output that holds the whole object for that program. It is never shown. */

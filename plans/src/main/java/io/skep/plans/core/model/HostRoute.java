@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way to a host's present machine, whatever the topology has in store for it.
+ * The SSH route to the machine that a host has now, regardless of what the plan will change.
  *
  * @param hops the outputs of the host, and then of each jump host, from the nearest to the first. Empty if there is no machine.
  */

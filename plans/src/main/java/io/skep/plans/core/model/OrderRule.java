@@ -19,8 +19,12 @@ import java.util.function.Function;
 public interface OrderRule {
 
     /**
-     * When a rule runs. A preferred edge gives way to those of earlier stages, so the stages rank what the rules ask for. A rule must
-     * not count on its position within its stage.
+     * When a rule runs. This enum is the only place that fixes the order of the rules: the planner sorts them by stage,
+     * from top to bottom. The lists that register rules can be in any order, so a rule must not count on its position
+     * within its stage.
+     *
+     * <p>The order matters because a rule can <em>prefer</em> an edge, which is dropped if it would close a cycle with
+     * the edges that are already there. So an earlier stage wins over a later one.
      */
     enum Stage {
         /** Checks that need no order. They add no edges. */
@@ -49,6 +53,7 @@ public interface OrderRule {
         VERIFICATION
     }
 
+    /** Returns when this rule runs. */
     Stage stage();
 
     /**
@@ -62,7 +67,10 @@ public interface OrderRule {
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
 
-    /** Returns errors that name a cause of those which ended a plan before it had steps. */
+    /**
+     * Called instead of {@link #apply} if planning failed before there were steps. Returns errors that explain the
+     * likely cause, such as a missing SSH key behind an unreachable host.
+     */
     default List<Diagnostic> explainFailure(PlanContext context) {
         return List.of();
     }

@@ -16,8 +16,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Tells which hosts a provider's resource or data source serves: those that it reaches through its dependencies, itself or by their
- * VMs. A resource that serves one host can change in that host's turn. Not thread-safe.
+ * Tells which hosts a provider's resource or data source belongs to.
+ *
+ * <p>A VM belongs to the host that runs on it. A DNS record that holds the VM's address <em>serves</em> that host too,
+ * because it depends on the VM. A load balancer that lists every VM serves all hosts. A resource that serves exactly
+ * one host can be changed while that host's node is drained. Not thread-safe.
  */
 public final class ServedHosts {
     private static final Set<String> OF_HOST_BLOCK =
@@ -27,7 +30,10 @@ public final class ServedHosts {
     private final Map<Address, SortedSet<Address>> reached = new HashMap<>();
     private final Function<Address, SortedSet<Address>> dependencies;
 
-    /** Takes the hosts among the resources. {@code dependencies} is asked only later, and may itself ask this object. */
+    /**
+     * Finds the hosts among the resources. The constructor does not call {@code dependencies}, so that function may use
+     * this object.
+     */
     public ServedHosts(Collection<Resource> resources, Function<Address, SortedSet<Address>> dependencies) {
         this.dependencies = dependencies;
         Map<Address, SortedSet<Address>> dependents = new HashMap<>();
@@ -76,7 +82,7 @@ public final class ServedHosts {
         return OF_HOST_BLOCK.contains(address.kind());
     }
 
-    /** Returns whether two addresses are of one block, in any instances of its module. */
+    /** Returns whether two addresses are instances of the same block, also across the instances of a module. */
     public static boolean areSiblings(Address one, Address other) {
         return one.is(other.kind()) && one.name().equals(other.name());
     }
@@ -95,13 +101,16 @@ public final class ServedHosts {
         return Kinds.isFromProvider(resource.kind()) ? reachedFrom(resource) : Collections.emptySortedSet();
     }
 
-    /** Returns the host of a resource that has exactly one. */
+    /** Returns the host that a resource belongs to, or empty if it belongs to none or to several. */
     public Optional<Address> only(Address resource) {
         SortedSet<Address> hosts = of(resource);
         return hosts.size() == 1 ? Optional.of(hosts.first()) : Optional.empty();
     }
 
-    /** Returns the hosts that a resource follows. A VM follows none, but an address that is attached to it follows its host. */
+    /**
+     * Returns the hosts that a resource depends on, so that it changes after them. A VM depends on no host. A floating
+     * IP that is attached to the VM depends on the VM's host.
+     */
     public SortedSet<Address> followedBy(Address resource) {
         TreeSet<Address> hosts = new TreeSet<>(reachedFrom(resource));
         owner(resource).ifPresent(owner -> hosts.retainAll(Set.of(owner)));

@@ -12,6 +12,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,18 +23,26 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Tells which block a resource belongs to, also one that is in the state only. The address of a stack's resource does not say, so
- * its stored spec names the block. Up to release 0.3.0 it did not, and then only names give a clue.
+ * Finds the block that declared a resource, even if the resource is now only in the state.
+ *
+ * <p>For most resources, the address names the block. A stack is different: {@code stack "shop"} generates resources
+ * such as {@code service.shop_web}. Their stored specs therefore name the block. States of release 0.3.0 and earlier
+ * lack that note, so skep has to guess the block from the resource's name.
  */
 final class BlockOwners {
     private static final Value ANY = Values.text("*");
 
     private final PlanInputs inputs;
+    /** For each generated resource of the topology, the block instance that generates it. */
     private final SortedMap<Address, Address> generators;
+
     private final Set<Address> declared;
     private final List<DeclaredBlock> blocks;
 
-    /** A block instance that declares or declared a resource, or that may have if the claim is not {@code certain}. */
+    /**
+     * A block instance that declares or declared a resource. If the claim is not {@code certain}, it is a guess from
+     * the name.
+     */
     record Claim(DeclaredBlock block, Address instance, boolean certain) {}
 
     BlockOwners(PlanInputs inputs) {
@@ -46,7 +55,7 @@ final class BlockOwners {
                 .toList();
     }
 
-    /** Returns the resources as the state is to hold them. */
+    /** Returns the resources with a note of the generating block in each generated one, for the state to keep. */
     SortedMap<Address, Resource> marked(SortedMap<Address, Resource> desired) {
         TreeMap<Address, Resource> marked = new TreeMap<>(desired);
         generators.forEach((address, instance) -> marked.computeIfPresent(
@@ -56,41 +65,57 @@ final class BlockOwners {
         return marked;
     }
 
-    /** Returns the one certain claim to a resource, or else the possible ones. */
+    /** Returns the block instance that certainly owns a resource, or else all that may own it. */
     List<Claim> claims(Address address) {
-        Optional<Address> known = Optional.ofNullable(generators.get(address)).or(() -> storedOwner(address));
-        Optional<Claim> recorded = known.flatMap(this::claimOf);
-        if (recorded.isPresent()) {
-            return List.of(recorded.get());
+        Optional<Address> notedOwner =
+                Optional.ofNullable(generators.get(address)).or(() -> storedOwner(address));
+        Optional<Claim> noted = notedOwner.flatMap(this::claimOf);
+        if (noted.isPresent()) {
+            return List.of(noted.get());
         }
+
         Entries spec = inputs.latestSpec(address);
-        List<Claim> byName = blocks.stream()
-                .flatMap(block -> block.instanceOf(address, spec).stream()
-                        .map(instance -> new Claim(
-                                block,
-                                instance,
-                                !(block.type() instanceof BlockType.Generating)
-                                        || (declared.contains(instance) && !isPattern(block)))))
-                // A block that has taken over the name of a deleted one is still the owner.
-                .filter(claim -> claim.certain() || known.isEmpty())
-                .toList();
-        if (!byName.isEmpty()
-                && (known.isPresent() || !isPattern(byName.getFirst().block()))) {
-            return byName.stream().limit(1).toList();
-        } else if (known.isPresent()) {
-            // A new label changes nothing, so the state may still have the old one.
-            return renamed(address, spec)
-                    .filter(claim -> isNew(claim.instance()))
-                    .toList();
+        List<Claim> byName = claimsByName(address, spec);
+        if (notedOwner.isPresent()) {
+            // The noted block is gone. Another block has taken over its name, or it has only got a new label.
+            Optional<Claim> successor = byName.stream().filter(Claim::certain).findFirst();
+            return successor
+                    .map(List::of)
+                    .orElseGet(() -> claimsOfRenamedStacks(address, spec)
+                            .filter(claim -> isNew(claim.instance()))
+                            .toList());
         }
-        return Stream.concat(byName.stream(), renamed(address, spec)).toList();
+        if (!byName.isEmpty() && !isPattern(byName.getFirst().block())) {
+            return List.of(byName.getFirst());
+        }
+        return Stream.concat(byName.stream(), claimsOfRenamedStacks(address, spec))
+                .toList();
     }
 
+    private List<Claim> claimsByName(Address address, Entries spec) {
+        List<Claim> claims = new ArrayList<>();
+        for (DeclaredBlock block : blocks) {
+            block.instanceOf(address, spec)
+                    .ifPresent(instance -> claims.add(new Claim(block, instance, isCertainByName(block, instance))));
+        }
+        return claims;
+    }
+
+    private boolean isCertainByName(DeclaredBlock block, Address instance) {
+        return !(block.type() instanceof BlockType.Generating) || (declared.contains(instance) && !isPattern(block));
+    }
+
+    /** Returns whether the state has none of a block instance's resources, except those that it notes for another block. */
     private boolean isNew(Address instance) {
+        return storedResourcesOf(instance)
+                .noneMatch(resource -> storedOwner(resource).orElse(instance).equals(instance));
+    }
+
+    private Stream<Address> storedResourcesOf(Address instance) {
         return generators.entrySet().stream()
-                .noneMatch(entry -> entry.getValue().equals(instance)
-                        && inputs.stored(entry.getKey()).isPresent()
-                        && storedOwner(entry.getKey()).orElse(instance).equals(instance));
+                .filter(entry -> entry.getValue().equals(instance))
+                .map(Map.Entry::getKey)
+                .filter(resource -> inputs.stored(resource).isPresent());
     }
 
     Optional<Address> storedOwner(Address address) {
@@ -105,21 +130,26 @@ final class BlockOwners {
                 .map(block -> new Claim(block, instance, true));
     }
 
-    /** Returns the claims of the stacks that are newer than a resource, and that have its like under their own name. */
-    private Stream<Claim> renamed(Address address, Entries spec) {
+    /**
+     * Returns the stacks that may have declared a resource under an earlier name. For {@code service.old_web}, that is
+     * a stack which now generates {@code service.new_web}, and whose resources are newer than the note of the owner.
+     */
+    private Stream<Claim> claimsOfRenamedStacks(Address address, Entries spec) {
         String name = address.withoutDeposedSuffix().name();
-        String key = name.substring(Math.max(0, name.lastIndexOf('_')));
+        String suffix = name.substring(Math.max(0, name.lastIndexOf('_')));
         return generators.entrySet().stream()
                 .filter(entry -> entry.getKey().is(address.kind())
-                        && entry.getKey().name().endsWith(key))
+                        && entry.getKey().name().endsWith(suffix))
                 .flatMap(entry -> claimOf(entry.getValue()).stream())
                 .filter(claim ->
                         claim.block().withName(ANY).instanceOf(address, spec).isPresent())
-                .filter(claim -> generators.entrySet().stream()
-                        .noneMatch(entry -> entry.getValue().equals(claim.instance())
-                                && inputs.stored(entry.getKey()).isPresent()
-                                && storedOwner(entry.getKey()).isEmpty()))
-                .map(claim -> new Claim(claim.block(), claim.instance(), false));
+                .filter(claim -> !hasResourceWithoutNote(claim.instance()))
+                .map(claim -> new Claim(claim.block(), claim.instance(), /* certain= */ false));
+    }
+
+    private boolean hasResourceWithoutNote(Address instance) {
+        return storedResourcesOf(instance)
+                .anyMatch(resource -> storedOwner(resource).isEmpty());
     }
 
     /** Returns a computed name with {@code *} for what depends on the instance. */

@@ -22,11 +22,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The decisions that one pass of the planner has, and the questions that it leaves open. Not thread-safe. */
+/**
+ * The changes that Terraform providers have decided so far, as one pass of the planner sees them.
+ *
+ * <p>The planner does no I/O, so it cannot call a provider. When a pass reaches a provider's resource that has no
+ * decision yet, it notes a question, and postpones everything that depends on that resource. {@link PlanRounds} gets
+ * the answers, and starts the next pass. Not thread-safe.
+ */
 final class Decisions {
     private final Map<Address, Decision> known;
     private final Map<Address, Entries> specs;
-    private final boolean asking;
+    private final boolean collectsQuestions;
     private final List<Question> questions = new ArrayList<>();
     private final Set<Address> undecided = new HashSet<>();
 
@@ -34,15 +40,20 @@ final class Decisions {
         this(new HashMap<>(), new HashMap<>(), false);
     }
 
-    private Decisions(Map<Address, Decision> known, Map<Address, Entries> specs, boolean asking) {
+    private Decisions(Map<Address, Decision> known, Map<Address, Entries> specs, boolean collectsQuestions) {
         this.known = known;
         this.specs = specs;
-        this.asking = asking;
+        this.collectsQuestions = collectsQuestions;
     }
 
-    /** Starts a pass with the decisions so far. Unless it is {@code asking}, nothing will answer, as in {@code skep validate}. */
-    Decisions pass(boolean isAsking) {
-        return new Decisions(known, specs, isAsking);
+    /** Starts a pass that notes a question for each resource without a decision. */
+    Decisions startCollectingPass() {
+        return new Decisions(known, specs, true);
+    }
+
+    /** Starts the pass that makes the plan. It assumes the change of a resource without a decision, as validation must. */
+    Decisions startFinalPass() {
+        return new Decisions(known, specs, false);
     }
 
     void add(Decision decision) {
@@ -77,7 +88,7 @@ final class Decisions {
     /** Returns the decision about a resource. Without one, notes the question and returns the assumed change. */
     Decision get(Change assumed, Supplier<Question> question) {
         Decision decision = known.get(assumed.address());
-        if (decision == null && asking) {
+        if (decision == null && collectsQuestions) {
             questions.add(question.get());
             undecided.add(assumed.address());
         }
@@ -104,22 +115,26 @@ final class Decisions {
     /** Returns whether the changes so far give a data source other arguments than those that the refresh read it with. */
     static boolean isReadOutdated(
             Address data, PlanInputs inputs, Map<Address, Change> changes, Map<Address, Entries> specs) {
-        DeferredValues refreshed = DeferredValues.beforeChanges(inputs.resolver(), inputs::outputs);
-        Stream<Address> providers = inputs.desired(data).stream()
-                .flatMap(resource -> resource.dependencies().stream())
-                .filter(address -> address.is(Kinds.PROVIDER));
-        return changingDependencies(data, inputs, changes).findAny().isPresent()
-                && (!(inputs.observed(data) instanceof Observed.Present)
-                        || Stream.concat(Stream.of(data), providers)
-                                .flatMap(address -> inputs.desired(address).stream())
-                                .anyMatch(resource -> !refreshed
-                                        .resolveKnown(resource.spec())
-                                        .equals(specs.get(resource.address()))));
+        if (changingDependencies(data, inputs, changes).findAny().isEmpty()) {
+            return false;
+        }
+        if (!(inputs.observed(data) instanceof Observed.Present)) {
+            return true;
+        }
+
+        DeferredValues atRefresh = DeferredValues.beforeChanges(inputs.resolver(), inputs::outputs);
+        Stream<Address> providers = dependencies(data, inputs).filter(address -> address.is(Kinds.PROVIDER));
+        return Stream.concat(Stream.of(data), providers)
+                .flatMap(address -> inputs.desired(address).stream())
+                .anyMatch(resource -> !atRefresh.resolveKnown(resource.spec()).equals(specs.get(resource.address())));
     }
 
     private static Stream<Address> changingDependencies(Address data, PlanInputs inputs, Map<Address, Change> changes) {
-        return inputs.desired(data).stream()
-                .flatMap(resource -> resource.dependencies().stream())
+        return dependencies(data, inputs)
                 .filter(address -> changes.containsKey(address) && !(changes.get(address) instanceof Change.NoOp));
+    }
+
+    private static Stream<Address> dependencies(Address data, PlanInputs inputs) {
+        return inputs.desired(data).stream().flatMap(resource -> resource.dependencies().stream());
     }
 }

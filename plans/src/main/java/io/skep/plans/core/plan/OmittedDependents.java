@@ -9,26 +9,31 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.warning.PlanWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Reports the existing resources that need a change along with one of their dependencies, and that a partial plan leaves out. */
+/**
+ * Warns if {@code -target} or {@code -exclude} leaves out a resource that needs a change, while the plan changes one of
+ * its dependencies. An example is a new secret without the service that uses it.
+ */
 record OmittedDependents(PlanInputs inputs, SortedMap<Address, Change> changes, SortedSet<Address> selected) {
     Optional<Diagnostic> warning() {
         List<Address> omitted = inputs.state().resources().values().stream()
                 .filter(stored -> !selected.contains(stored.address()) && needsChange(stored.address()))
-                .filter(stored -> Stream.concat(
-                                stored.dependencies().stream(),
-                                inputs.desired(stored.address()).stream()
-                                        .flatMap(resource -> resource.dependencies().stream()))
-                        .anyMatch(dependency -> selected.contains(dependency) && needsChange(dependency)))
+                .filter(this::dependsOnPlannedChange)
                 .map(ResourceState::address)
                 .toList();
         return omitted.isEmpty() ? Optional.empty() : Optional.of(describe(omitted));
+    }
+
+    private boolean dependsOnPlannedChange(ResourceState stored) {
+        List<Address> dependencies = new ArrayList<>(stored.dependencies());
+        inputs.desired(stored.address()).ifPresent(resource -> dependencies.addAll(resource.dependencies()));
+        return dependencies.stream().anyMatch(dependency -> selected.contains(dependency) && needsChange(dependency));
     }
 
     private boolean needsChange(Address address) {
@@ -37,7 +42,7 @@ record OmittedDependents(PlanInputs inputs, SortedMap<Address, Change> changes, 
     }
 
     private Diagnostic describe(List<Address> omitted) {
-        // A trigger fires only in the plan that changes what it names.
+        // replace_triggered_by will not fire again in the next plan, so that plan needs -replace.
         String triggered = omitted.stream()
                 .filter(address -> changes.get(address) instanceof Change.Replace replace
                         && replace.cause() == Change.Cause.TRIGGERED)

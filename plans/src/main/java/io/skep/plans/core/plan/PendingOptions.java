@@ -12,10 +12,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** Finds the options with which a new plan finishes what an apply has left undone, and does no more. */
+/**
+ * Computes the {@code -target} and {@code -replace} options of the command that resumes a failed or interrupted apply.
+ * The resumed apply must finish the remaining work, and must not repeat a replacement that is done.
+ *
+ * @param after the state after the apply
+ */
 public record PendingOptions(Plan plan, State after, List<String> completedSteps) {
 
-    /** Returns the targets that still match. If none does, what is unfinished stands in, because no target would mean everything. */
+    /**
+     * Returns the original targets that still match a resource. If none does, returns the resources of the unfinished
+     * steps, because a command without targets would plan everything.
+     */
     public List<String> targets() {
         SortedMap<String, SortedSet<Address>> targets =
                 plan.metadata().selection().targets();
@@ -49,10 +57,12 @@ public record PendingOptions(Plan plan, State after, List<String> completedSteps
         List<Address> planned = plan.changes().stream().map(Change::address).toList();
         List<String> requested = new ArrayList<>(patterns);
         for (Change change : plan.changes()) {
-            if (change instanceof Change.Replace replace
-                    && (replace.cause() == Change.Cause.TRIGGERED
-                            || (patterns.isEmpty() && replace.cause() == Change.Cause.REQUESTED))) {
-                requested.add(replace.address().toString());
+            if (change instanceof Change.Replace replace) {
+                boolean isTriggered = replace.cause() == Change.Cause.TRIGGERED;
+                boolean isRequestedBySavedPlan = patterns.isEmpty() && replace.cause() == Change.Cause.REQUESTED;
+                if (isTriggered || isRequestedBySavedPlan) {
+                    requested.add(replace.address().toString());
+                }
             }
         }
         List<String> pending = new ArrayList<>();
@@ -62,12 +72,16 @@ public record PendingOptions(Plan plan, State after, List<String> completedSteps
                     .filter(this::isPending)
                     .map(Address::toString)
                     .toList();
-            pending.addAll(!left.isEmpty() && left.size() == matched.size() ? List.of(pattern) : left);
+            boolean allArePending = !left.isEmpty() && left.size() == matched.size();
+            pending.addAll(allArePending ? List.of(pattern) : left);
         }
         return pending.stream().distinct().toList();
     }
 
-    /** Once the new object's creation has begun, the next plan finishes it without the option. */
+    /**
+     * Returns whether a resource still needs {@code -replace}. Once the creation of the new object has begun, the next
+     * plan finishes it anyway.
+     */
     private boolean isPending(Address address) {
         List<PlannedStep> remaining = plan.steps().stream()
                 .filter(step -> step.step().address().equals(address) && !completedSteps.contains(step.id()))
@@ -76,7 +90,7 @@ public record PendingOptions(Plan plan, State after, List<String> completedSteps
         boolean creating = after.resource(address)
                 .filter(stored -> stored.status() == ResourceStatus.CREATING)
                 .isPresent();
-        // The option would also consent to repeating a create whose outcome is unknown.
+        // For a possible orphan, -replace would also mean consent to repeat a create whose outcome is unknown.
         return plan.desired().containsKey(address)
                 && !remaining.isEmpty()
                 && (oldRemains || !creating)

@@ -122,7 +122,8 @@ public final class PlanOperation {
     private static boolean hasComputedProtection(Topology topology) {
         return topology.directives().blocks().stream()
                 .anyMatch(block -> !block.location().isEmpty()
-                        && (topology.evaluation().asked() || OpaqueValues.containsUnknown(block.preventDestroy())));
+                        && (topology.evaluation().needsResourceValues()
+                                || OpaqueValues.containsUnknown(block.preventDestroy())));
     }
 
     private Planner planner(State state) {

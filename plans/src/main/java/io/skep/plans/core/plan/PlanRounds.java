@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
@@ -26,9 +27,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Evaluates, refreshes and asks the providers until the topology has been evaluated with the values of its own plan. The first round
- * takes the state's values, so it is the last unless the plan changes one that evaluation asks for. Each further round settles at
- * least one more level of dependencies. A provider is never asked the same thing twice.
+ * Repeats evaluation and refresh until the topology agrees with its own plan.
+ *
+ * <p>Evaluation and planning can need each other. In this topology, the number of DNS records depends on a value that
+ * the plan may change:
+ *
+ * <pre>{@code
+ * resource "terraform_data" "names" { input = ["a", "b"] }   # the state has ["a"]
+ * resource "dns_record" "all"       { for_each = toset(terraform_data.names.input) }
+ * }</pre>
+ *
+ * <ol>
+ *   <li>Round 1 evaluates {@code for_each} with the value in the state, and gets the record {@code a}. It refreshes the
+ *       resources, and the providers plan their changes. The planned {@code input} differs from the value that the
+ *       evaluation used.
+ *   <li>Round 2 evaluates {@code for_each} with the planned value, and gets the records {@code a} and {@code b}. The
+ *       providers only have to plan {@code b}. No value has changed, so this round is the last.
+ * </ol>
+ *
+ * <p>Most plans take one round. Each further round settles at least one more level of dependencies.
  */
 final class PlanRounds {
     /** Only a value that changes each time that it is read needs this many. */
@@ -38,9 +55,11 @@ final class PlanRounds {
     private final Planner planner;
     private final State state;
     private final PlanOptions options;
-    private final Map<Address, Answer> answers = new ConcurrentHashMap<>();
 
-    /** All that the planner needs. */
+    /** Kept across rounds, so that no provider plans the same change twice. */
+    private final Map<Address, CachedDecision> cachedDecisions = new ConcurrentHashMap<>();
+
+    /** The result of one round, from which the planner can compute a plan without any I/O. */
     record Round(Topology topology, RefreshSnapshot refresh, Decisions decisions) {
         /** Returns the topology with the exact values that the refresh has found for it. */
         Topology pinned() {
@@ -50,14 +69,20 @@ final class PlanRounds {
                             address, (_, resource) -> resource.withSpec(pinned.applyTo(resource.spec()))));
             return topology.with(desired);
         }
+
+        private boolean involvesProviders() {
+            return refresh.observed().keySet().stream().anyMatch(address -> Kinds.isFromProvider(address.kind()));
+        }
     }
 
+    /** Refreshes the resources of a round's topology. */
     @FunctionalInterface
     interface Refresh {
         RefreshSnapshot of(Topology topology) throws InterruptedException;
     }
 
-    private record Answer(List<Object> inputs, Decision decision) {}
+    /** A provider's decision, which holds for as long as its inputs stay the same. */
+    private record CachedDecision(List<Object> inputs, Decision decision) {}
 
     PlanRounds(OperationContext context, Planner planner, State state, PlanOptions options) {
         this.context = context;
@@ -66,59 +91,82 @@ final class PlanRounds {
         this.options = options;
     }
 
-    /** Returns the last round. */
+    /** Runs as many rounds as the topology needs, and returns the last. */
     Round run(Topology unplanned, Refresh refresh) throws InterruptedException {
         Topology topology = StoredValues.evaluate(unplanned, () -> state, context.types(), context.resolver());
         for (int count = 0; count < MAX_ROUNDS; count++) {
             Round round = new Round(topology, refresh.of(topology), new Decisions());
-            boolean asks = options.usesTopology() && topology.evaluation().asked();
-            if (!asks
-                    && round.refresh().observed().keySet().stream()
-                            .noneMatch(address -> Kinds.isFromProvider(address.kind()))) {
+            EvaluationStatus evaluation = topology.evaluation();
+            boolean dependsOnPlan = options.usesTopology() && evaluation.needsResourceValues();
+            if (!dependsOnPlan && !round.involvesProviders()) {
                 return round;
             }
-            UnaryOperator<Value> values = decide(round);
-            if (!asks || topology.evaluation().isCurrent().test(values)) {
+
+            UnaryOperator<Value> plannedValues = letProvidersDecide(round);
+            if (!dependsOnPlan || evaluation.holdsFor(plannedValues)) {
                 return round;
             }
-            topology = topology.evaluation().again().apply(values);
+            topology = evaluation.reevaluateWith(plannedValues);
         }
         throw new UserError(
                 "The instances of the topology keep changing, because a count or for_each uses a value that differs each time that it is read.");
     }
 
-    /** Asks the planner's questions, all that are open at once, until none is left. Returns what the plan then knows. */
-    private UnaryOperator<Value> decide(Round round) throws InterruptedException {
-        ReadContext view = new Refresher(context).readContext(state, round.refresh());
+    /**
+     * Has the providers decide the changes of their resources, one level of dependencies at a time. The planner lists
+     * the resources whose dependencies are decided, and their providers answer in parallel.
+     *
+     * @return a function that fills in every part of a value that the plan now knows
+     */
+    private UnaryOperator<Value> letProvidersDecide(Round round) throws InterruptedException {
+        ReadContext reads = new Refresher(context).readContext(state, round.refresh());
         Topology topology = round.pinned();
         while (true) {
-            Decisions pass = round.decisions().pass(true);
-            UnaryOperator<Value> values =
-                    planner.ask(topology, state, round.refresh().observed(), options, pass);
+            Decisions pass = round.decisions().startCollectingPass();
+            UnaryOperator<Value> plannedValues =
+                    planner.collectQuestions(topology, state, round.refresh().observed(), options, pass);
             if (pass.questions().isEmpty()) {
-                return values;
+                return plannedValues;
             }
-            for (Decision decision :
-                    FanOut.map(pass.questions(), context.parallelism(), question -> answer(view, question))) {
-                round.decisions().add(decision);
-                // The state is to hold what a data source gave for its planned arguments.
-                if (decision.change() instanceof Change.NoOp(Address address) && address.is(Kinds.DATA)) {
-                    round.refresh().outputs().merge(address, decision.outputs());
-                }
-            }
+
+            List<Decision> decisions =
+                    FanOut.map(pass.questions(), context.parallelism(), question -> askProvider(reads, question));
+            decisions.forEach(decision -> addToRound(decision, round));
         }
     }
 
-    private Decision answer(ReadContext view, Question question) throws InterruptedException {
-        List<Entries> providers = question.declared().stream()
+    private static void addToRound(Decision decision, Round round) {
+        round.decisions().add(decision);
+        // A data source was just read with its planned arguments, and the state must get that result.
+        if (decision.change() instanceof Change.NoOp(Address address) && address.is(Kinds.DATA)) {
+            round.refresh().outputs().merge(address, decision.outputs());
+        }
+    }
+
+    private Decision askProvider(ReadContext reads, Question question) throws InterruptedException {
+        List<Object> inputs = inputsOf(question);
+        CachedDecision cached = cachedDecisions.get(question.address());
+        if (cached != null && cached.inputs().equals(inputs)) {
+            return cached.decision();
+        }
+
+        Deciding provider = (Deciding) context.types().of(question.address());
+        Decision decision = provider.decide(reads, question);
+        cachedDecisions.put(question.address(), new CachedDecision(inputs, decision));
+        return decision;
+    }
+
+    /** Returns the parts of a question that can affect the provider's decision. */
+    private static List<Object> inputsOf(Question question) {
+        List<Entries> providerConfigurations = question.declared().stream()
                 .flatMap(resource -> resource.dependencies().stream())
                 .filter(dependency -> dependency.is(Kinds.PROVIDER))
                 .map(question::specOf)
                 .toList();
         Lifecycle lifecycle = question.lifecycle();
-        List<Object> inputs = List.of(
+        return List.of(
                 question.spec(),
-                providers,
+                providerConfigurations,
                 question.stored(),
                 question.deposed(),
                 question.observed(),
@@ -128,11 +176,5 @@ final class PlanRounds {
                 lifecycle.ignoresAll(),
                 lifecycle.ignoredPaths(),
                 lifecycle.createBeforeDestroy());
-        Answer answer = answers.get(question.address());
-        if (answer == null || !answer.inputs().equals(inputs)) {
-            answer = new Answer(inputs, ((Deciding) context.types().of(question.address())).decide(view, question));
-            answers.put(question.address(), answer);
-        }
-        return answer.decision();
     }
 }

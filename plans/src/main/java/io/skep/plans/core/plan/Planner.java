@@ -67,11 +67,12 @@ public final class Planner {
     }
 
     /**
-     * Leaves in {@code pass} the questions that can be asked, given the decisions so far. The plan can be made once there are none.
+     * Plans as far as the providers' decisions so far allow, and notes in {@code pass} the questions that the providers
+     * must answer next. The plan can be made once a pass notes none.
      *
      * @return a function that resolves every part of a value that is known by now
      */
-    UnaryOperator<Value> ask(
+    UnaryOperator<Value> collectQuestions(
             Topology topology,
             State state,
             SortedMap<Address, Observed> observed,
@@ -114,17 +115,17 @@ public final class Planner {
             List<Record> surveys,
             Decisions decisions) {
         Diagnostics diagnostics = new Diagnostics();
-        // These may be due to the gaps of an incomplete topology.
-        Diagnostics ofWhole = new Diagnostics();
-        validate(topology, options).forEach(ofWhole::add);
+        // Blocks that could not be evaluated may cause these problems, so they count only if no block is missing.
+        Diagnostics topologyProblems = new Diagnostics();
+        validate(topology, options).forEach(topologyProblems::add);
         MovedResources moves = MovedResources.of(topology, state, types);
-        moves.diagnostics().forEach(ofWhole::add);
+        moves.diagnostics().forEach(topologyProblems::add);
         PlanInputs initialInputs = inputs(topology, moves, observed, options);
         DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
         dependencyOrder
                 .cycle()
                 .ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, initialInputs.desired())));
-        ChangePlanner changePlanner = new ChangePlanner(initialInputs, decisions.pass(false));
+        ChangePlanner changePlanner = new ChangePlanner(initialInputs, decisions.startFinalPass());
         UnresolvedBlocks unresolved = new UnresolvedBlocks(topology.evaluation(), initialInputs);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
             changePlanner.plan(dependencyOrder.order(), unresolved);
@@ -132,10 +133,10 @@ public final class Planner {
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
         BlockOwners owners = new BlockOwners(inputs);
         SortedSet<Address> selected = TargetSelection.select(
-                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), ofWhole);
+                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), topologyProblems);
         List<Diagnostic> evaluation = unresolved.check(selected, changePlanner.changes());
         if (evaluation.stream().noneMatch(Diagnostic::isError)) {
-            diagnostics.addAll(ofWhole);
+            diagnostics.addAll(topologyProblems);
         }
         filter(changePlanner.diagnostics(), selected).values().stream()
                 .distinct()

@@ -18,12 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The services whose image a node may preload. They depend only on the managers' engines, so a partial plan has to be told that
- * they need the archives on the other nodes too. So does a plan that cannot reach an engine.
+ * The services whose image may come from an archive that the nodes preload, instead of from a registry.
+ *
+ * <p>Such a service needs the archive on every node, although it depends only on the managers' engines. The planner
+ * uses this list when {@code -target} leaves an engine out, or when an engine is unreachable.
  */
 record PreloadedServices(Set<Address> addresses) {
 
-    /** Reads the archives, which the planner may not. An image whose name is not known yet may be in any of them. */
+    /**
+     * Reads the archives during the refresh, because the planner does no I/O. An image whose name is not known yet may
+     * be in any archive.
+     */
     static PreloadedServices read(RefreshView view) {
         Map<String, PreloadStatus> statuses = new HashMap<>();
         Set<Address> addresses = new TreeSet<>();

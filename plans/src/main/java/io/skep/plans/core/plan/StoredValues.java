@@ -17,23 +17,28 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Evaluates a topology without a plan: with the values of the state, and if need be with those that its data sources have now. */
+/**
+ * Evaluates a topology for commands that make no plan. Where an expression such as {@code count} needs the value of a
+ * resource, it gets the value in the state.
+ */
 public final class StoredValues {
     private StoredValues() {}
 
     /** Returns a topology as it evaluates with the state's values. The state is loaded only if the topology needs any. */
     public static Topology evaluate(
             Topology topology, Supplier<State> state, ResourceTypes types, ValueResolver resolver) {
-        return topology.evaluation().asked()
-                ? topology.evaluatedWith(DeferredValues.ofState(
-                        resolver,
-                        MovedResources.of(topology, state.get(), types).state())::resolveKnown)
-                : topology;
+        if (!topology.evaluation().needsResourceValues()) {
+            return topology;
+        }
+        DeferredValues stored = DeferredValues.ofState(resolver, afterMoves(topology, state.get(), types));
+        return topology.evaluatedWith(stored::resolveKnown);
     }
 
     /** Returns a state in which the topology's {@code moved} blocks have taken effect. */
@@ -44,9 +49,10 @@ public final class StoredValues {
     /**
      * Returns a state with what the topology's data sources give now.
      *
-     * @param orStored whether one that cannot be read keeps its stored values, instead of having none
+     * @param fallsBackToState whether one that cannot be read keeps its stored values, instead of having none
      */
-    public static State withCurrentData(Topology unplanned, State stored, boolean orStored, OperationContext context)
+    public static State withCurrentData(
+            Topology unplanned, State stored, boolean fallsBackToState, OperationContext context)
             throws InterruptedException {
         RepeatedReads reads = new RepeatedReads();
         State state = stored;
@@ -56,7 +62,7 @@ public final class StoredValues {
             Topology topology = evaluate(unplanned, () -> known, context.types(), context.resolver());
             TreeMap<Address, Resource> passive = new TreeMap<>(topology.resources());
             passive.keySet().removeIf(address -> !Kinds.isPassive(address.kind()));
-            // What is read may give instances to further data sources.
+            // A result may feed the count of another data source, so repeat until no new one appears.
             if (!done.addAll(passive.keySet())) {
                 return state;
             }
@@ -64,23 +70,25 @@ public final class StoredValues {
                     .refresh(stored, passive, stored.topology(), Directives.NONE, false)
                     .observed();
             TreeMap<Address, ResourceState> resources = new TreeMap<>(stored.resources());
-            passive.values().stream()
-                    .filter(resource -> resource.address().is(Kinds.DATA))
-                    .forEach(data -> resources.put(
-                            data.address(),
-                            ResourceState.settled(
-                                    data.address(),
-                                    stored.resource(data.address())
-                                            .map(ResourceState::spec)
-                                            .orElse(Entries.NONE),
-                                    read.get(data.address()) instanceof Observed.Present present
-                                            ? present.outputs()
-                                            : stored.resource(data.address())
-                                                    .filter(_ -> orStored)
-                                                    .map(ResourceState::outputs)
-                                                    .orElse(Entries.NONE),
-                                    data.dependencies())));
+            for (Resource resource : passive.values()) {
+                if (resource.address().is(Kinds.DATA)) {
+                    resources.put(resource.address(), dataSourceState(resource, read, stored, fallsBackToState));
+                }
+            }
             state = new State(stored.lineage(), stored.serial(), stored.topology(), resources, stored.outputs());
         }
+    }
+
+    private static ResourceState dataSourceState(
+            Resource data, Map<Address, Observed> read, State stored, boolean fallsBackToState) {
+        Optional<ResourceState> previous = stored.resource(data.address());
+        Entries outputs = Entries.NONE;
+        if (read.get(data.address()) instanceof Observed.Present present) {
+            outputs = present.outputs();
+        } else if (fallsBackToState && previous.isPresent()) {
+            outputs = previous.get().outputs();
+        }
+        Entries spec = previous.map(ResourceState::spec).orElse(Entries.NONE);
+        return ResourceState.settled(data.address(), spec, outputs, data.dependencies());
     }
 }

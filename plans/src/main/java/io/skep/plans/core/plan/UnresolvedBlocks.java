@@ -11,7 +11,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +19,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a plan safe from a topology that could not be evaluated in full. What the state has of the missing blocks is never removed,
- * and only a plan whose {@code -target} stays clear of them is made.
+ * Keeps a plan safe if some blocks could not be evaluated, such as one whose {@code count} is known only after apply.
+ *
+ * <p>The resources of such a block are missing from the topology, but must not be destroyed for that reason. skep
+ * therefore refuses the plan, unless {@code -target} selects only resources that cannot depend on the missing blocks.
  */
 record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
 
-    /** The blocks on which the creation of another resource depends only if it refers to them. */
+    /** A missing block of these kinds affects the creation of another resource only through a reference. */
     private static final List<String> WORKLOADS = List.of("service", "stack", "network", "secret", "config", "image");
 
     /** Returns whether a resource that the topology lacks may belong to a block that is left out. */
@@ -37,6 +38,9 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                                 || (!Kinds.isFromProvider(address.kind()) && declaresOwnKinds(block)));
     }
 
+    /**
+     * Returns whether a block can declare skep's own resources, as opposed to a provider's resources or mere values.
+     */
     private static boolean declaresOwnKinds(Address block) {
         return !Kinds.isFromProvider(block.kind())
                 && !List.of("local", "output", "check", Kinds.VARIABLE).contains(block.kind());
@@ -59,7 +63,7 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                 .filter(address ->
                         !inputs.options().targets().isEmpty() && mayDependOnMissing(address, changes.get(address)))
                 .findFirst();
-        // Only if the values themselves need the blocked change does no order of applies help.
+        // The usual advice is to target the awaited resources first. That is no help if this plan does just that.
         List<NextStep> advice = blocked.isPresent() && onlyAwaitsValues() && isTargeted(awaited)
                 ? List.of(NextStep.manual("The change of " + blocked.get()
                         + " cannot be planned while blocks are left out. Give each expression above a value that is known,"
@@ -82,40 +86,51 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                 .allMatch(error -> Awaits.in(error).findAny().isPresent());
     }
 
+    /** Returns whether {@code -target} selects nothing that a missing block declares or could affect. */
     private boolean staysClear(SortedSet<Address> selected, Map<Address, Change> changes) {
-        List<String> targets = inputs.options().targets();
-        SortedSet<Address> unresolved = evaluation.unresolved();
-        List<Address> stored = inputs.state().resources().keySet().stream()
-                .filter(address -> inputs.desired(address).isEmpty() && mayDeclare(address))
+        if (inputs.options().targets().isEmpty() || !onlyAwaitsValues()) {
+            return false;
+        }
+        boolean selectsDependent =
+                selected.stream().anyMatch(address -> mayDependOnMissing(address, changes.get(address)));
+        boolean selectsMissingResource = selected.stream().anyMatch(this::isStoredForMissingBlock);
+        boolean missesImport = evaluation.unresolved().stream().anyMatch(block -> block.is("import"));
+        return !selectsDependent && !selectsMissingResource && !missesImport && !targetsMissingBlock();
+    }
+
+    private boolean isStoredForMissingBlock(Address address) {
+        return inputs.state().resources().containsKey(address)
+                && inputs.desired(address).isEmpty()
+                && mayDeclare(address);
+    }
+
+    private boolean targetsMissingBlock() {
+        List<Address> missing = evaluation.unresolved().stream()
+                .filter(block -> Kinds.isFromProvider(block.kind()) || declaresOwnKinds(block))
                 .toList();
-        return !targets.isEmpty()
-                && onlyAwaitsValues()
-                && selected.stream().noneMatch(address -> mayDependOnMissing(address, changes.get(address)))
-                && Collections.disjoint(selected, stored)
-                && unresolved.stream().noneMatch(block -> block.is("import"))
-                && AddressMatcher.match(
-                                targets,
-                                "target",
-                                unresolved.stream()
-                                        .filter(block -> Kinds.isFromProvider(block.kind()) || declaresOwnKinds(block))
-                                        .toList(),
-                                new Diagnostics())
-                        .isEmpty();
+        return !AddressMatcher.match(inputs.options().targets(), "target", missing, new Diagnostics())
+                .isEmpty();
     }
 
     /**
-     * skep's own blocks shape each other without any reference: a hook runs around a drain, {@code tls} configures every engine, and the
-     * ordering rules look at all services and volumes.
+     * Returns whether a missing block could affect a change. skep's own blocks affect each other without any reference:
+     * a hook runs around a drain, {@code tls} configures every engine, and the ordering rules look at all services and
+     * volumes.
      */
     private boolean mayDependOnMissing(Address address, @Nullable Change change) {
-        return !Kinds.isFromProvider(address.kind())
-                && !(change instanceof Change.NoOp)
-                && evaluation.unresolved().stream()
-                        .filter(UnresolvedBlocks::declaresOwnKinds)
-                        .anyMatch(block -> !(change instanceof Change.Create)
-                                || block.isModule()
-                                || block.is("hook")
-                                || !(address.is(Kinds.HOST) || WORKLOADS.contains(block.kind())));
+        if (Kinds.isFromProvider(address.kind()) || change instanceof Change.NoOp) {
+            return false;
+        }
+        return evaluation.unresolved().stream()
+                .filter(UnresolvedBlocks::declaresOwnKinds)
+                .anyMatch(block -> !(change instanceof Change.Create) || mayAffectCreation(block, address));
+    }
+
+    private static boolean mayAffectCreation(Address missingBlock, Address created) {
+        if (missingBlock.isModule() || missingBlock.is("hook")) {
+            return true;
+        }
+        return !created.is(Kinds.HOST) && !WORKLOADS.contains(missingBlock.kind());
     }
 
     /** Returns the stored outputs that the evaluation has left out, which a partial plan keeps. */

@@ -19,8 +19,14 @@ public final class UnfinishedReplacements {
     private UnfinishedReplacements() {}
 
     /**
-     * Returns the entries that do so. A provider's create cannot be resumed, so what it may have left is deposed instead. One of
-     * skep's own kinds stays current once its create has begun: the next plan resumes that, and finds the old object by its name.
+     * Returns the journal entries that make each old object current again. What happens to a half-created successor
+     * depends on its kind:
+     *
+     * <ul>
+     *   <li>A provider cannot resume a create, so whatever it may have left behind is deposed.
+     *   <li>One of skep's own resources stays current. The next plan resumes its creation, and finds the old object by
+     *       its name.
+     * </ul>
      *
      * @param kept the addresses to leave as they are
      */

@@ -164,13 +164,20 @@ public final class HclFormatter {
     private static void spaceTokens(FormatLine line) {
         List<FormatToken> tokens = line.codeTokens().toList();
         FormatToken beforeLeft = null;
+        boolean followsCode = false;
         for (int index = 0; index < tokens.size(); index++) {
             FormatToken token = tokens.get(index);
             if (index > 0) {
                 FormatToken previous = tokens.get(index - 1);
-                token.setSpacesBefore(token.startsLaterItem() ? 2 : needsSpace(beforeLeft, previous, token) ? 1 : 0);
+                // Two spaces set apart the items that share a line. A comment is no item.
+                if (token.startsLaterItem() && followsCode) {
+                    token.setSpacesBefore(2);
+                } else {
+                    token.setSpacesBefore(needsSpace(beforeLeft, previous, token) ? 1 : 0);
+                }
                 beforeLeft = previous;
             }
+            followsCode |= !token.is(TokenKind.COMMENT);
         }
         if (!line.comment().isEmpty()) {
             line.comment().getFirst().setSpacesBefore(1);

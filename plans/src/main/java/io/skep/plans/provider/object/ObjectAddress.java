@@ -21,18 +21,23 @@ import java.util.stream.IntStream;
  */
 public record ObjectAddress(Address resource, String path, String ip, boolean sensitive, String extraction) {
 
-    /** No provider says that a type is a machine, but their names do. */
+    /** Guesses from a resource type's name whether it is a VM, because no provider's schema says so. */
     private static final Pattern VM_TYPE = Pattern.compile(
             "(?!.*(sql|_db_|_rds_|redis|database|_dns_)).*_(instance|server|droplet|machine|vm|qemu|lxc|container|device)"
                     + "(_v\\d+|_from_template)?|libvirt_domain");
 
     private static final Pattern IP =
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}{1,4}(:\\p{XDigit}{0,4}){2,7}");
-    /** As libvirt and Proxmox have a static address: with its prefix length, or in a list of settings. */
+    /**
+     * A static address as libvirt and Proxmox write it, such as {@code 10.0.0.5/24} or {@code
+     * ip=10.0.0.5/24,gw=10.0.0.1}.
+     */
     private static final String EMBEDDED = "^(?:ip=)?([0-9.]+)/[0-9]+(?:,.*)?$";
 
+    /** The attributes whose addresses belong to something else, such as a gateway. */
     private static final Pattern OF_OTHERS = Pattern.compile(
             "(?i).*(gateway|\\bgw|dns|nameserver|mask|broadcast|mac_?addr|\\.mac\\b|connection|ports).*");
+
     private static final Pattern PRIVATE =
             Pattern.compile("(10|127|192\\.168|172\\.(1[6-9]|2\\d|3[01])|169\\.254)\\..*");
 
@@ -118,7 +123,7 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
         return ip.startsWith("127.");
     }
 
-    /** Returns whether it is an address of its own, which outlives a VM. */
+    /** Returns whether this is a floating, elastic or reserved IP, which outlives a VM. */
     public boolean isFloating() {
         return resource.kind().matches(".*_(eip|floating_?ip|reserved_ip)(_v\\d+)?");
     }

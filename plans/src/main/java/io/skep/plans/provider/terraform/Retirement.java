@@ -17,8 +17,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which of the two tools a directory's files stop, by requiring a version that no release has. Terraform reads no {@code .tofu} file,
- * and since 1.12 OpenTofu ignores {@code required_version} in a {@code .tf} file, so each needs its own.
+ * Whether the files of a directory stop Terraform and OpenTofu from running there, after skep has taken over their
+ * objects.
+ *
+ * <p>The user stops a tool by requiring a version that does not exist. Each tool needs a file of its own: Terraform
+ * reads no {@code .tofu} file, and OpenTofu 1.12 and later ignores {@code required_version} in a {@code .tf} file.
  */
 public record Retirement(boolean stopsTerraform, boolean stopsOpenTofu) {
 
@@ -71,14 +74,19 @@ public record Retirement(boolean stopsTerraform, boolean stopsOpenTofu) {
         if (stopsTerraform && stopsOpenTofu) {
             return Optional.empty();
         }
-        String running =
-                stopsTerraform ? "OpenTofu 1.12 and later" : stopsOpenTofu ? "Terraform" : "Terraform or OpenTofu";
-        List<String> missing = stopsTerraform
-                ? List.of("retired.tofu")
-                : stopsOpenTofu ? List.of("retired.tf") : List.of("retired.tf", "retired.tofu");
-        return Optional.of(ProviderWarnings.TERRAFORM_NOT_RETIRED
+        if (stopsTerraform) {
+            return Optional.of(stillRuns("OpenTofu 1.12 and later", List.of("retired.tofu")));
+        }
+        if (stopsOpenTofu) {
+            return Optional.of(stillRuns("Terraform", List.of("retired.tf")));
+        }
+        return Optional.of(stillRuns("Terraform or OpenTofu", List.of("retired.tf", "retired.tofu")));
+    }
+
+    private static Diagnostic stillRuns(String running, List<String> missing) {
+        return ProviderWarnings.TERRAFORM_NOT_RETIRED
                 .of("Nothing stops " + running + " from running in this directory. An apply would create the"
                         + " objects that skep manages again, or change them from a stale state.")
-                .withHint("Write " + SETTING + " into " + String.join(" and into ", missing) + "."));
+                .withHint("Write " + SETTING + " into " + String.join(" and into ", missing) + ".");
     }
 }

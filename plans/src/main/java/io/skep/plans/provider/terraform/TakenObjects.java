@@ -39,12 +39,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Puts the objects of a Terraform state into skep's, in two steps. {@link #draft} adds them as they are, and a plan of that draft has the
- * providers upgrade and read them. {@link #settle} gives the state to store. Neither changes anything.
+ * Copies the objects of a Terraform state into skep's state, in three steps:
+ *
+ * <ol>
+ *   <li>{@link #draft} adds the objects as Terraform wrote them.
+ *   <li>The caller plans against that draft, which makes the providers upgrade and read each object.
+ *   <li>{@link #settle} puts the providers' results into the draft, and returns the state to store.
+ * </ol>
+ *
+ * <p>Neither method stores anything.
  */
 public record TakenObjects(TerraformState source, Providers providers) {
 
-    /** Ends the writer of an object that no provider has upgraded for skep yet. */
+    /** The suffix of {@link ProviderObject#writer} for an object that is still as Terraform wrote it. */
     private static final String WRITER = " under Terraform";
 
     private static final int MAX_LISTED = 5;
@@ -72,23 +79,13 @@ public record TakenObjects(TerraformState source, Providers providers) {
             ResourceState provider = providerOf(instance, topology);
             ResourceState present = resources.get(instance.address());
             if (present == null) {
-                // Without a block it would be destroyed, so it must not be an object that skep has moved.
+                // An object without a block is destroyed, so skip it if skep has it at another address.
                 if (topology.resources().containsKey(instance.address())
                         || others.stream().noneMatch(other -> mayBeSame(other, instance, provider))) {
                     resources.putIfAbsent(provider.address(), provider);
                     resources.put(instance.address(), toResource(instance, provider));
                 } else {
-                    others.stream()
-                            .filter(other -> mayBeSame(other, instance, provider) && !isEqual(other, instance))
-                            .findFirst()
-                            .ifPresent(other -> {
-                                throw new UserError(
-                                        "Terraform's " + instance.address()
-                                                + " has no block, and may be the object that skep has at "
-                                                + other.address() + ".",
-                                        NextStep.manual(
-                                                "If it is, run `tofu state rm` for it. If not, let Terraform move or destroy it first."));
-                            });
+                    requireNoDoubtfulTwin(instance, provider, others);
                 }
             } else if (!mayBeSame(present, instance, provider)) {
                 conflicts.add(instance.address());
@@ -107,7 +104,10 @@ public record TakenObjects(TerraformState source, Providers providers) {
         return new State(state.lineage(), state.serial(), topology.name(), resources, state.outputs());
     }
 
-    /** An ID does not tell generated secrets apart: that of every {@code random_password} is "none". Other values may have drifted. */
+    /**
+     * Compares two objects by their IDs and their generated secrets. The ID alone is not enough, because that of every
+     * {@code random_password} is "none". Other attributes may have drifted.
+     */
     private boolean mayBeSame(ResourceState stored, Instance instance, ResourceState provider) {
         return stored.address().is(instance.address().kind())
                 && ProviderObject.in(stored.outputs())
@@ -136,14 +136,14 @@ public record TakenObjects(TerraformState source, Providers providers) {
     }
 
     /** Refuses a state of skep that holds what neither the files nor the Terraform state have, and so is another topology's. */
-    public void requireNoStrangers(State state, Topology topology) {
-        Set<Address> strangers = new TreeSet<>(state.resources().keySet());
-        strangers.removeIf(address ->
+    public void requireNoUnrelatedResources(State state, Topology topology) {
+        Set<Address> unrelated = new TreeSet<>(state.resources().keySet());
+        unrelated.removeIf(address ->
                 Kinds.isPassive(address.kind()) || topology.resources().containsKey(address));
-        source.instances().forEach(instance -> strangers.remove(instance.address()));
-        if (!strangers.isEmpty()) {
+        source.instances().forEach(instance -> unrelated.remove(instance.address()));
+        if (!unrelated.isEmpty()) {
             throw new UserError(
-                    "The place for skep's state already holds one, with " + Wording.list(strangers, MAX_LISTED)
+                    "The place for skep's state already holds one, with " + Wording.list(unrelated, MAX_LISTED)
                             + ". These files would destroy them.",
                     NextStep.manual(
                             "If this directory was taken over before, get the files that adopt wrote then. Otherwise write"
@@ -320,5 +320,18 @@ public record TakenObjects(TerraformState source, Providers providers) {
                 .filter(other -> !other.equals(drafted.address()) && blocks.contains(TerraformState.blockOf(other)))
                 .forEach(dependencies::add);
         return dependencies;
+    }
+
+    /** Refuses to skip an object if skep has one that resembles it, but is not equal. */
+    private void requireNoDoubtfulTwin(Instance instance, ResourceState provider, List<ResourceState> others) {
+        for (ResourceState other : others) {
+            if (mayBeSame(other, instance, provider) && !isEqual(other, instance)) {
+                throw new UserError(
+                        "Terraform's " + instance.address() + " has no block, and may be the object that skep has at "
+                                + other.address() + ".",
+                        NextStep.manual(
+                                "If it is, run `tofu state rm` for it. If not, let Terraform move or destroy it first."));
+            }
+        }
     }
 }

@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What skep keeps about the Terraform state that it took over, in the data directory. It holds no value. skep manages the objects without
- * it, but Terraform plans a change wherever a type or a sensitive mark differs from its own, and skep's state has neither.
+ * A file in the data directory that describes the Terraform state that skep took over. It holds no attribute values.
+ *
+ * <p>skep manages the objects without this record. It serves {@code skep state pull -terraform}: Terraform plans a
+ * change wherever a type or a sensitive mark differs from its own, and skep's state stores neither.
  *
  * @param owner the lineage of the state of skep that took the objects
  * @param sources Terraform's spelling of each provider's source

@@ -22,6 +22,7 @@ import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,25 +61,42 @@ public record TerraformDirectory(Path directory, String workspace) {
                 .map(document -> Values.entriesOf(document, "backend"))
                 .flatMap(backend -> Values.textOf(backend, "type")
                         .map(type -> new BackendBlock(type, Values.entriesOf(backend, "config"))));
-        return recorded.or(() -> files().stream()
-                        .sorted(Comparator.comparing(
-                                file -> String.valueOf(file.getFileName()).matches("(.*_)?override\\..*")))
-                        .flatMap(TerraformDirectory::backendsIn)
-                        .reduce((_, later) -> later))
-                .orElse(BackendBlock.LOCAL);
+        return recorded.orElseGet(this::declaredBackend);
+    }
+
+    /** Returns the backend that the files declare. An override file wins over the others. */
+    private BackendBlock declaredBackend() {
+        List<BackendBlock> declared = files().stream()
+                .sorted(Comparator.comparing(TerraformDirectory::isOverride))
+                .flatMap(TerraformDirectory::backendsIn)
+                .toList();
+        return declared.isEmpty() ? BackendBlock.LOCAL : declared.getLast();
+    }
+
+    private static boolean isOverride(Path file) {
+        return String.valueOf(file.getFileName()).matches("(.*_)?override\\..*");
+    }
+
+    private static List<BackendBlock> backendsInJson(String text) {
+        List<BackendBlock> backends = new ArrayList<>();
+        Value terraformBlocks =
+                TerraformState.parseJson(text).orElse(Entries.NONE).get("terraform");
+        for (Entries terraform : bodies(terraformBlocks).toList()) {
+            bodies(terraform.get("cloud")).forEach(body -> backends.add(new BackendBlock("cloud", body)));
+            for (Entries byType : bodies(terraform.get("backend")).toList()) {
+                byType.entries()
+                        .forEach((type, blocks) ->
+                                bodies(blocks).forEach(body -> backends.add(new BackendBlock(type, body))));
+            }
+        }
+        return backends;
     }
 
     /** Returns the backends of a file, as far as it parses. */
     private static Stream<BackendBlock> backendsIn(Path file) {
         String text = readLeniently(file);
         if (file.toString().endsWith(".json")) {
-            return bodies(TerraformState.parseJson(text).orElse(Entries.NONE).get("terraform"))
-                    .flatMap(terraform -> Stream.concat(
-                            bodies(terraform.get("cloud")).map(body -> new BackendBlock("cloud", body)),
-                            bodies(terraform.get("backend"))
-                                    .flatMap(backend -> backend.entries().entrySet().stream())
-                                    .flatMap(type -> bodies(type.getValue())
-                                            .map(body -> new BackendBlock(type.getKey(), body)))));
+            return backendsInJson(text).stream();
         }
         return HclSyntax.parseHcl(new SourceFile(file.toString(), text), new Diagnostics())
                 .body()
@@ -89,7 +107,10 @@ public record TerraformDirectory(Path directory, String workspace) {
                 .map(TerraformDirectory::toBackend);
     }
 
-    /** Returns as much of a file's text as can be read. Every plan comes here, also beside files that are not its own. */
+    /**
+     * Returns a file's text, or an empty string if it cannot be read. Every plan reads these files, so one that is not
+     * the topology's must not make it fail.
+     */
     static String readLeniently(Path file) {
         try {
             return UserFiles.decodeLeniently(UserFiles.readBytes(file));

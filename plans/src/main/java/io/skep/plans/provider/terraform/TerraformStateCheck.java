@@ -15,13 +15,18 @@ import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.WarningType;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/** Reports a Terraform state beside the topology that skep has not taken over, or that Terraform can still change what skep manages. */
+/**
+ * Warns if skep and Terraform may both manage the same objects. There are three cases:
+ *
+ * <ul>
+ *   <li>The directory has a Terraform state that skep has not taken over, so a plan may create its objects again.
+ *   <li>Terraform has changed its state since the takeover.
+ *   <li>Nothing stops Terraform from running in the directory (see {@link Retirement}).
+ * </ul>
+ */
 public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirectory) {
 
     private static final int MAX_LISTED = 5;
@@ -44,13 +49,14 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
         Path file = terraform.stateFile(backend);
         Optional<String> text = TerraformDirectory.readIfPresent(file).filter(content -> !content.isBlank());
         if (text.isEmpty()) {
-            return backend.isLocal() || created.isEmpty() || hasObjects(state.get())
-                    ? checkRetired(planned.topology(), backend, state)
-                    : List.of(
-                            notTakenOver(
-                                    ProviderWarnings.TERRAFORM_OBJECTS_AGAIN,
-                                    "Terraform has a state for this directory in its " + backend.type()
-                                            + " backend, and skep has not taken it over. This plan may create its objects again."));
+            boolean mayDuplicateRemoteState = !backend.isLocal() && !created.isEmpty() && !hasObjects(state.get());
+            if (!mayDuplicateRemoteState) {
+                return checkRetired(planned.topology(), backend, state);
+            }
+            return List.of(notTakenOver(
+                    ProviderWarnings.TERRAFORM_OBJECTS_AGAIN,
+                    "Terraform has a state for this directory in its " + backend.type()
+                            + " backend, and skep has not taken it over. This plan may create its objects again."));
         }
         String name = terraform.directory().relativize(file).toString();
         TerraformState theirs;
@@ -66,7 +72,10 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
                 : List.of(compare(theirs, name, state.get(), created, planned.topology()));
     }
 
-    /** Terraform is a second owner also without a local state. The record of the takeover is only on the machine that ran it. */
+    /**
+     * Warns if Terraform can still run after a takeover. Only the machine that ran the takeover has its record, so
+     * other signs of a takeover count too.
+     */
     private List<Diagnostic> checkRetired(
             Topology topology, TerraformDirectory.BackendBlock backend, Supplier<State> stored) {
         if (!topology.readsTerraformFiles()) {
@@ -84,13 +93,14 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
 
     private Diagnostic compare(
             TerraformState theirs, String name, State state, List<Address> created, Topology topology) {
-        Map<Boolean, List<Address>> managed = theirs.instances().stream()
+        List<Address> onlyInTerraform = theirs.instances().stream()
                 .map(TerraformState.Instance::address)
-                .collect(Collectors.partitioningBy(
-                        address -> state.resource(address).isPresent()));
+                .filter(address -> state.resource(address).isEmpty())
+                .toList();
+        boolean sharesObjects = onlyInTerraform.size() < theirs.instances().size();
         Optional<TakeoverRecord> record =
                 TakeoverRecord.read(dataDirectory, state).filter(found -> found.isOf(theirs));
-        List<Address> again = Objects.requireNonNull(managed.get(false)).stream()
+        List<Address> again = onlyInTerraform.stream()
                 .filter(address -> created.contains(address)
                         && record.filter(found -> found.lists(address)).isEmpty())
                 .toList();
@@ -110,7 +120,7 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
                     .withHint("If Terraform has applied since, run `skep adopt -terraform=.` again. "
                             + Retirement.ADVICE);
         }
-        return record.isPresent() || !Objects.requireNonNull(managed.get(true)).isEmpty()
+        return record.isPresent() || sharesObjects
                 ? ProviderWarnings.TERRAFORM_NOT_RETIRED
                         .of(name + " still lists objects that skep manages.")
                         .withHint(Retirement.ADVICE)

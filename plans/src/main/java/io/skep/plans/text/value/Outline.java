@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What is certain about an unknown value. Plans and states do not store it.
+ * What is already certain about a value that is not known until apply, like a refinement in Terraform. For example,
+ * {@code "web-${random_id.a.hex}"} is certain to be a string that starts with {@code web-}, so it is never null and
+ * never equals {@code "db"}. Plans and states do not store outlines.
  *
  * @param example a value of the same type, or null if the type is not certain. A string is the start of the value. A list of
  *     one known element, and a map with the key {@code *}, stand for any number of such elements. Other collections have
@@ -33,10 +35,6 @@ public record Outline(Value example, boolean notNull, boolean planned, Value sen
     @Override
     public String toString() {
         return "like " + example;
-    }
-
-    public Outline withSensitiveParts(Value parts) {
-        return new Outline(example, notNull, planned, parts);
     }
 
     /** Returns the outline of a sensitive value that has unknown parts. */

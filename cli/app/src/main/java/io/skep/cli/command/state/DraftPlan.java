@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A plan of a state that is not stored, made for what its refresh finds. It may have errors.
+ * A trial plan against a state that exists only in memory. A takeover makes one so that the providers read every
+ * object. The plan may have errors.
  *
  * @param reads the context for further reads from the hosts
  */

@@ -59,8 +59,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Implements {@code skep adopt -terraform}. It reads everything first, then writes the files, and last the state. Until that is done, a
- * failure undoes the files, and after a kill the next run does.
+ * Implements {@code skep adopt -terraform}, which takes over a Terraform state and the swarm that runs on its VMs.
+ *
+ * <p>It works in three phases: it reads everything, writes the topology's files, and finally writes skep's state. A
+ * failure before the last phase undoes the files. If the process is killed, the next run undoes them.
  *
  * @param managers addresses at which to look for the swarm, besides those of the state's VMs
  * @param matches the user's choice of machine for a node, by its hostname or ID
@@ -94,7 +96,7 @@ record TakeoverWorkflow(
             try {
                 return run.takeOver(terraform);
             } finally {
-                if (!run.storing) {
+                if (!run.hasBegunStoring) {
                     files.abandon();
                 }
             }
@@ -149,13 +151,14 @@ record TakeoverWorkflow(
                 .orElseThrow(() -> undecided);
     }
 
+    /** One takeover, with what it collects for its report. */
     private final class Run {
         private final TerraformState source;
         private final PendingFiles files;
         private final TakeoverReport report = new TakeoverReport();
         private final List<Diagnostic> warnings = new ArrayList<>();
         private boolean isNewTopology;
-        private boolean storing;
+        private boolean hasBegunStoring;
 
         Run(TerraformState source, PendingFiles files) {
             this.source = source;
@@ -169,8 +172,8 @@ record TakeoverWorkflow(
                     source,
                     new TopologyFiles(skep.context().components().get().blocks(), new ArrayList<>(), new Diagnostics())
                             .readIfPresent(skep.directory()));
-            settings.edits().forEach((name, text) -> files.write(name, text, false));
-            // Opening the state may fail for what these say.
+            settings.edits().forEach((name, text) -> files.write(name, text));
+            // Show these first, because they explain why opening the state may fail.
             settings.notes().forEach(session.reporter()::hint);
             isNewTopology = settings.isNewTopology();
 
@@ -199,7 +202,7 @@ record TakeoverWorkflow(
         private ExitCode takeOver(Topology topology, LoadedTopology loaded) throws InterruptedException {
             Optional<State> stored = session.store().load();
             State before = stored.orElseGet(() -> State.empty(UUID.randomUUID().toString(), topology.name()));
-            before.ownership(topology.name());
+            before.ownership(topology.name()); // Fails if the state belongs to another topology.
             Optional<TakeoverRecord> earlier =
                     TakeoverRecord.read(session.dataDirectory(), before).filter(record -> record.isOf(source));
             if (earlier.isPresent() && earlier.get().serial() > source.serial()) {
@@ -209,7 +212,7 @@ record TakeoverWorkflow(
             boolean isNew = earlier.isEmpty() || earlier.get().serial() < source.serial();
             TakenObjects objects = new TakenObjects(source, session.skep().providers());
             if (isNewTopology) {
-                objects.requireNoStrangers(before, topology);
+                objects.requireNoUnrelatedResources(before, topology);
             }
             State drafted = isNew ? objects.draft(before, topology, earlier) : before;
             DraftPlan plan = DraftPlan.of(session, topology, loaded, drafted);
@@ -226,7 +229,7 @@ record TakeoverWorkflow(
             adoptSwarm(plan, loaded, after, moved);
             report.addBlocksWithoutVms(notes.blocksWithoutVms());
             files.begin();
-            storing = true;
+            hasBegunStoring = true;
             if (isNew) {
                 State current = stored.orElseGet(() -> session.store().create(topology.name(), before.lineage()));
                 session.store().replace(current, after);
@@ -234,15 +237,9 @@ record TakeoverWorkflow(
             }
             files.finish();
             session.reporter().diagnostics(warnings, loaded.sources());
-            session.skep()
-                    .context()
-                    .out()
-                    .println(report.text(
-                            source,
-                            isNew,
-                            files.written(),
-                            notes.buildSteps(),
-                            session.skep().invocation()));
+            SkepCommand skep = session.skep();
+            String summary = report.text(source, isNew, files.written(), notes.buildSteps(), skep.invocation());
+            skep.context().out().println(summary);
             return ExitCode.SUCCESS;
         }
 
@@ -291,7 +288,6 @@ record TakeoverWorkflow(
         }
 
         private void searchSwarm(State state, LoadedTopology loaded) throws InterruptedException {
-
             SwarmSearch search = new SwarmSearch(
                     session.operationContext(
                             loaded.resolver(), session.reporter().display()),
@@ -334,12 +330,11 @@ record TakeoverWorkflow(
             generated.requireAbsent(outputFile);
             if (!swarm.variables().isEmpty()) {
                 generated.requireAbsent(SwarmFiles.VARIABLES);
-                SwarmFiles.gitignore(generated.directory())
-                        .ifPresent(text -> files.write(SwarmFiles.GITIGNORE, text, false));
-                files.write(SwarmFiles.VARIABLES, swarm.variablesText(), true);
+                SwarmFiles.gitignore(generated.directory()).ifPresent(text -> files.write(SwarmFiles.GITIGNORE, text));
+                files.writeSecret(SwarmFiles.VARIABLES, swarm.variablesText());
             }
-            swarm.edits().forEach((name, text) -> files.write(name, text, false));
-            files.write(outputFile, swarm.topology(), false);
+            swarm.edits().forEach((name, text) -> files.write(name, text));
+            files.write(outputFile, swarm.topology());
             report.addSwarm(swarm);
         }
     }

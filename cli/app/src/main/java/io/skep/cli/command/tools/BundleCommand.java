@@ -81,7 +81,7 @@ public final class BundleCommand extends ChildCommand {
         required.withUnknownImage()
                 .forEach(address -> print(WarningLine.of(CommandWarnings.BUNDLE_IMAGE_UNKNOWN.of(
                         "The image of " + address + " is known only after apply. Add it with -image."))));
-        if (topology.get().evaluation().asked()) {
+        if (topology.get().evaluation().needsResourceValues()) {
             print(
                     "Note: Values of resources and data sources come from the state. If the next apply changes an image, add it with -image.");
         }

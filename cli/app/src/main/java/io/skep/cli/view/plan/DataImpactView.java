@@ -24,7 +24,7 @@ final class DataImpactView {
         this.maxSnapshots = detail == PlanDetail.FULL ? Integer.MAX_VALUE : MAX_SNAPSHOTS;
     }
 
-    /** Returns the volumes whose data will be in an old copy or in a last backup. */
+    /** Returns the removed volumes whose data can be recovered in full, from an old copy or from a last backup. */
     List<Item> waysBack() {
         return impact.waysBack().stream()
                 .filter(DataImpactView::keepsAllData)
@@ -35,17 +35,18 @@ final class DataImpactView {
     /** Returns the losses without the volumes of {@link #waysBack}. */
     List<PermanentLoss> losses() {
         return impact.losses().stream()
-                .filter(loss -> wayBack(loss.address())
-                        .filter(DataImpactView::keepsAllData)
-                        .isEmpty())
+                .filter(loss -> !isRecoverable(loss.address()))
                 .toList();
     }
 
+    private boolean isRecoverable(Address volume) {
+        return wayBack(volume).filter(DataImpactView::keepsAllData).isPresent();
+    }
+
     private static boolean keepsAllData(WayBack way) {
-        return way.oldCopy()
-                || (way.lastBackup()
-                        && !way.repositoryOnMachine()
-                        && way.deletedRepositoryHost().isEmpty());
+        boolean repositorySurvives =
+                !way.repositoryOnMachine() && way.deletedRepositoryHost().isEmpty();
+        return way.oldCopy() || (way.lastBackup() && repositorySurvives);
     }
 
     private Optional<WayBack> wayBack(Address volume) {
@@ -93,6 +94,7 @@ final class DataImpactView {
                 + snapshots(way);
     }
 
+    /** Lists the snapshots that the next backup will remove, because {@code keep} has become shorter. */
     List<Item> doomedSnapshots() {
         List<Item> items = new ArrayList<>();
         for (DoomedSnapshots backup : impact.doomedSnapshots()) {
@@ -114,15 +116,17 @@ final class DataImpactView {
         return items;
     }
 
+    /** Sums up {@link #doomedSnapshots} in one item for each backup. */
     List<Item> lostSnapshots() {
         return impact.doomedSnapshots().stream()
                 .filter(DoomedSnapshots::isLoss)
-                .map(backup -> new Item(
-                        backup.backup().toString(),
-                        (backup.read()
-                                        ? backup.doomed().size() + " of " + Wording.count(backup.total(), "snapshot")
-                                        : "snapshots")
-                                + ", at the next backup"))
+                .map(backup -> new Item(backup.backup().toString(), countOf(backup) + ", at the next backup"))
                 .toList();
+    }
+
+    private static String countOf(DoomedSnapshots backup) {
+        return backup.read()
+                ? backup.doomed().size() + " of " + Wording.count(backup.total(), "snapshot")
+                : "snapshots";
     }
 }

@@ -181,8 +181,9 @@ final class CanaryProject {
         LoadedTopology loaded = LoadedTopology.read(SkepCommand.inDirectory(directory, context), components, List.of());
         List<Diagnostic> problems = new ArrayList<>(loaded.problems());
         loaded.topology().ifPresent(first -> {
-            Topology topology =
-                    first.evaluation().asked() ? first.evaluation().again().apply(UnaryOperator.identity()) : first;
+            Topology topology = first.evaluation().needsResourceValues()
+                    ? first.evaluation().reevaluateWith(UnaryOperator.identity())
+                    : first;
             problems.addAll(
                     planFirstApply(topology, loaded, components).diagnostics().list());
         });

@@ -359,7 +359,7 @@ class TerraformStatesTest {
     void an_interrupted_takeover_stops_plans_until_the_same_command_finishes_it() throws IOException {
         project.write("main.tf", PET).write("terraform.tfstate", petState(3, "calm-otter"));
         try (PendingFiles killed = new PendingFiles(directory, directory.resolve(".skep"))) {
-            killed.write("skep.hcl", "skep { terraform_files = true }\n", false);
+            killed.write("skep.hcl", "skep { terraform_files = true }\n");
         }
         assertThat(project.run(1, "plan")).contains("has not finished");
         project.run(0, "adopt", ADOPT);

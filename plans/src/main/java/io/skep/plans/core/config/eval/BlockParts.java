@@ -31,8 +31,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Resolves references to the parts of one module's {@link Composite} blocks. A block's value has its parts only if the
- * reference leads into them, so that the value of the block as a whole stays small and known.
+ * Resolves references into a block that declares several resources, such as {@code stack.shop.services.web}. There,
+ * {@code services} is a <em>section</em>, and {@code web} is the key of a <em>part</em>.
+ *
+ * <p>The value of such a {@link Composite} block includes its parts only if the reference leads into them. So {@code
+ * stack.shop.name} stays known at plan time, and depends on none of the stack's services. Each module has its own
+ * instance of this class.
  */
 final class BlockParts {
     private final SortedMap<String, SortedMap<String, BlockInstances>> blocks;
@@ -86,8 +90,9 @@ final class BlockParts {
     }
 
     /**
-     * Returns a sentence that gives the reference for a name that a part has in plans, or an empty string. It goes by the
-     * spelling alone, because the block that it names may be the one that is being evaluated.
+     * Returns a hint for a user who wrote the name that plans show, such as {@code service.shop_web}, instead of {@code
+     * stack.shop.services.web}. Returns an empty string if no block fits. It compares names only, because the block may
+     * be the one that is being evaluated.
      */
     String hintFor(String kind, String name) {
         return blocks.values().stream()
@@ -128,15 +133,9 @@ final class BlockParts {
         }
         Part part = parts.get(key.get());
         if (part == null) {
-            String choices = parts.isEmpty()
-                    ? "It has none."
-                    : "It has "
-                            + Wording.list(
-                                    parts.keySet().stream()
-                                            .sorted()
-                                            .map(ValuePrinter::quote)
-                                            .toList(),
-                                    30) + ".";
+            List<String> keys =
+                    parts.keySet().stream().sorted().map(ValuePrinter::quote).toList();
+            String choices = keys.isEmpty() ? "It has none." : "It has " + Wording.list(keys, 30) + ".";
             throw new EvaluationFailure(List.of(Diagnostic.error(
                             "Unknown key",
                             instance.address() + " has no " + ValuePrinter.quote(key.get()) + " among its " + section
@@ -147,21 +146,24 @@ final class BlockParts {
         return List.of(part);
     }
 
+    /** Returns the parts of a block instance by section and key. They are evaluated once, on first use. */
     private Map<String, Map<String, Part>> parts(BlockInstances block, BlockInstance instance) {
-        SourceRange range = block.block().header();
-        return partsByInstance
-                .computeIfAbsent(
-                        instance.address(),
-                        address -> new Lazy<>(address.toString(), range, evaluation, () -> {
-                            ResourceFactory.Product product = factory.create(block.type(), instance, range);
-                            Diagnostics diagnostics = product.block().diagnostics();
-                            diagnostics.forEach(evaluation::report);
-                            return diagnostics.hasErrors()
-                                    ? Optional.empty()
-                                    : Optional.of(
-                                            ((Composite) block.type()).parts(product.block(), product.resources()));
-                        }))
-                .get();
+        Lazy<Map<String, Map<String, Part>>> parts = partsByInstance.computeIfAbsent(
+                instance.address(),
+                address -> new Lazy<>(
+                        address.toString(), block.block().header(), evaluation, () -> evaluateParts(block, instance)));
+        return parts.get();
+    }
+
+    private Optional<Map<String, Map<String, Part>>> evaluateParts(BlockInstances block, BlockInstance instance) {
+        ResourceFactory.Product product =
+                factory.create(block.type(), instance, block.block().header());
+        Diagnostics diagnostics = product.block().diagnostics();
+        diagnostics.forEach(evaluation::report);
+        if (diagnostics.hasErrors()) {
+            return Optional.empty();
+        }
+        return Optional.of(((Composite) block.type()).parts(product.block(), product.resources()));
     }
 
     private static Entries valuesOf(Map<String, Map<String, Part>> sections) {
@@ -184,7 +186,7 @@ final class BlockParts {
         return index < path.size() ? path.get(index) : Optional.empty();
     }
 
-    /** Takes a step in the form {@code .name} or {@code ["key"]}. */
+    /** Returns the key of a step that is written as {@code .name} or {@code ["key"]}. */
     private static String keyOf(String step) {
         return step.replaceAll("^\\.|^\\[\"|\"]$", "");
     }

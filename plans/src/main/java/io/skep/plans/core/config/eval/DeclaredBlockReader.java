@@ -14,11 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads what outlasts the instances of a block. A value that needs more of an instance than its key is unknown, and no error. */
+/**
+ * Reads the settings of a block that also apply to instances which it no longer has, such as {@code prevent_destroy}
+ * after {@code count} was lowered.
+ *
+ * <p>For such an instance, only its key is known. An expression that needs more, such as {@code each.value}, gives an
+ * unknown value and no error.
+ */
 final class DeclaredBlockReader {
     private DeclaredBlockReader() {}
 
-    /** Returns a block's instances and then the block as a whole, or nothing if no plan needs them. */
+    /**
+     * Returns an entry for each current instance, and a last one that stands for any former instance. Returns none if
+     * the planner has no use for them.
+     */
     static List<DeclaredBlock> read(
             BlockInstances block, List<BlockInstance> instances, FormerInstances former, EvaluationState evaluation) {
         Optional<Block> lifecycle =

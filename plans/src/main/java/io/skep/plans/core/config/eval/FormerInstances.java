@@ -16,17 +16,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Gives the scope in which an expression is evaluated for the instances that {@code count} or {@code for_each} has dropped.
+ * Provides the scope for evaluating an expression, such as {@code prevent_destroy = each.key == "prod"}, for an
+ * instance that {@code count} or {@code for_each} has dropped. In that scope, the key is a placeholder, which the
+ * planner fills in from the address in the state.
  *
  * @param address the address of the block
- * @param locals those of the block's module
+ * @param locals the local values of the block's module
  */
 record FormerInstances(Block block, Address address, Scope scope, Map<String, AttributeSyntax> locals) {
     private static final Set<String> KEYS = Set.of("count", "each");
 
     /**
-     * Returns the scope for one of the block's expressions. The key is unknown to one that also reads what decides on the instances,
-     * such as {@code try(var.dbs[each.key].protect, false)}, because what it found there went with the instance.
+     * Returns the scope for one of the block's expressions. If the expression also reads the collection behind {@code
+     * for_each}, as {@code try(var.dbs[each.key].protect, false)} does, the key is unknown. The dropped instance is no
+     * longer in that collection, so the lookup would give a wrong answer.
      */
     Scope scopeOf(Expression expression) {
         return readsRepetition(expression) ? withoutKey() : scope.withValues(DeclaredBlock.keyOf(address));
@@ -46,6 +49,7 @@ record FormerInstances(Block block, Address address, Scope scope, Map<String, At
         return scope.withValues(Map.of("count", OpaqueValues.UNKNOWN, "each", OpaqueValues.UNKNOWN));
     }
 
+    /** Returns whether an expression reads any value that the block's {@code count} or {@code for_each} reads too. */
     private boolean readsRepetition(Expression expression) {
         Set<String> read = inputs(expression, new HashSet<>());
         return Stream.of("count", "for_each")

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,45 +19,71 @@ import java.util.function.Predicate;
 final class ProviderDependencies {
     private ProviderDependencies() {}
 
-    /** {@code stated} gives the dependencies that a resource's {@code depends_on} or lifecycle names. */
-    static Topology complete(Topology declared, Function<Address, SortedSet<Address>> stated) {
-        if (declared.resources()
+    /**
+     * Returns the completed topology. One without providers stays as it is.
+     *
+     * @param explicitDependencies gives the resources that a resource names in {@code depends_on} or in its lifecycle
+     */
+    static Topology complete(Topology declared, Function<Address, SortedSet<Address>> explicitDependencies) {
+        boolean hasProviders = !declared.resources()
                 .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
-                .isEmpty()) {
+                .isEmpty();
+        if (!hasProviders) {
             return declared;
         }
-        Topology topology = OwnHostDependencies.narrow(declared, stated);
+        Topology topology = OwnHostDependencies.narrow(declared, explicitDependencies);
+        TreeMap<Address, Resource> resources = withIndirectDependencies(topology);
+        TreeMap<Address, Lifecycle> lifecycles = withInheritedCreateBeforeDestroy(topology, resources.values());
+        return topology.with(resources).with(topology.directives().withLifecycles(lifecycles));
+    }
+
+    /**
+     * Provider configurations and data sources usually have no steps that could be ordered. So a resource that depends
+     * on one also gets its dependencies.
+     */
+    private static TreeMap<Address, Resource> withIndirectDependencies(Topology topology) {
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        // Provider configurations and data sources have no steps as a rule, through which an order could pass.
         resources.replaceAll((address, resource) -> new Resource(
                 address,
                 resource.spec(),
                 reachable(topology, resource, dependency -> Kinds.isPassive(dependency.kind())),
                 resource.location()));
+        return resources;
+    }
+
+    /**
+     * Passes {@code create_before_destroy} on to a resource's dependencies. The old object needs its dependencies until
+     * it is destroyed, and the new object needs its own before that.
+     */
+    private static TreeMap<Address, Lifecycle> withInheritedCreateBeforeDestroy(
+            Topology topology, Collection<Resource> resources) {
         Directives directives = topology.directives();
         TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
-        // The old object needs its dependencies until it is destroyed, and the new one needs theirs before that.
-        resources.values().stream()
-                .filter(resource -> Kinds.isProviderResource(resource.address().kind())
-                        && directives.lifecycle(resource.address()).createBeforeDestroy())
-                .flatMap(resource ->
-                        reachable(topology, resource, dependency -> Kinds.isFromProvider(dependency.kind())).stream())
-                .filter(address -> Kinds.isProviderResource(address.kind()))
-                .forEach(address -> {
-                    Lifecycle own = directives.lifecycle(address);
-                    lifecycles.put(
-                            address,
-                            new Lifecycle(
-                                    own.preventDestroy(),
-                                    own.ignoresAll(),
-                                    own.ignoredPaths(),
-                                    true,
-                                    own.triggers(),
-                                    own.preconditions(),
-                                    own.postconditions(),
-                                    own.location()));
-                });
-        return topology.with(resources).with(directives.withLifecycles(lifecycles));
+        for (Resource resource : resources) {
+            Address address = resource.address();
+            if (!Kinds.isProviderResource(address.kind())
+                    || !directives.lifecycle(address).createBeforeDestroy()) {
+                continue;
+            }
+            for (Address dependency : reachable(topology, resource, next -> Kinds.isFromProvider(next.kind()))) {
+                if (Kinds.isProviderResource(dependency.kind())) {
+                    lifecycles.put(dependency, withCreateBeforeDestroy(directives.lifecycle(dependency)));
+                }
+            }
+        }
+        return lifecycles;
+    }
+
+    private static Lifecycle withCreateBeforeDestroy(Lifecycle own) {
+        return new Lifecycle(
+                own.preventDestroy(),
+                own.ignoresAll(),
+                own.ignoredPaths(),
+                /* createBeforeDestroy= */ true,
+                own.triggers(),
+                own.preconditions(),
+                own.postconditions(),
+                own.location());
     }
 
     /** Returns a resource's dependencies, and those of each one that is passed through. */

@@ -20,15 +20,30 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Has a block type make the resources of a block instance, and asks the plan for the values that it cannot do without. */
+/**
+ * Turns one evaluated block instance into resources, by calling its {@link BlockType}.
+ *
+ * <p>The first attempt leaves the references to other resources unknown, which suits most fields. If the type rejects
+ * an unknown value, a second attempt fills in the values that the plan knows. If the type rejects that too, the block
+ * stays unresolved.
+ */
 record ResourceFactory(EvaluationState evaluation, Beside files) {
 
     /** The resources, and the block that they were made from. Its diagnostics have not been reported yet. */
     record Product(EvaluatedBlock block, List<Resource> resources) {}
+
+    /** What a field gets if the plan does not know its value. */
+    private enum Fallback {
+        /** The field stays unknown. */
+        NONE,
+        /** The field gets the value in the state, if its schema allows that. */
+        STATE
+    }
 
     /** Throws {@link Unresolved} if the block needs a value that the plan does not know. */
     Product create(BlockType type, BlockInstance instance, SourceRange range) {
@@ -45,19 +60,20 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
         if (Inspection.hasUnknowns()) {
             leaveOutIfUnknown(instance, evaluated.diagnostics());
         }
-        if (!type.isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
-            EvaluatedBlock known =
-                    evaluated.withBody(planned(type, evaluated, false)).withDiagnostics(new Diagnostics());
+        if (!type.isFromProvider() && rejectsOnlyUnknownValues(instance, evaluated.diagnostics())) {
+            EvaluatedBlock known = evaluated
+                    .withBody(plannedBody(type, evaluated, Fallback.NONE))
+                    .withDiagnostics(new Diagnostics());
             NeededFields.checkMarked(type, known);
-            evaluated = known.withBody(planned(type, evaluated, true));
+            evaluated = known.withBody(plannedBody(type, evaluated, Fallback.STATE));
             produced = NeededFields.resources(type, evaluated);
-            awaitIfUnknown(evaluated);
+            leaveOutIfStillUnknown(evaluated);
         }
         return new Product(evaluated, produced);
     }
 
     /** Returns whether there are errors, and all are about attributes with unknown parts, which the plan may well know. */
-    private static boolean refusesUnknown(BlockInstance instance, Diagnostics diagnostics) {
+    private static boolean rejectsOnlyUnknownValues(BlockInstance instance, Diagnostics diagnostics) {
         return !awaiting(diagnostics).isEmpty()
                 || (diagnostics.hasErrors()
                         && diagnostics.list().stream()
@@ -71,7 +87,10 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                 .isPresent();
     }
 
-    /** A run may know what an inspection does not, so only the block's other errors are reported. */
+    /**
+     * In an editor, a value may be unknown that a real run would know. So this leaves the block out, and reports only
+     * its other errors.
+     */
     private void leaveOutIfUnknown(BlockInstance instance, Diagnostics diagnostics) {
         if (diagnostics.list().stream().anyMatch(error -> error.isError() && isAboutUnknown(error, instance))) {
             diagnostics.list().stream()
@@ -88,38 +107,37 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                 .toList();
     }
 
-    /** Reports what a block awaits if it refuses only values that the plan does not know either. */
-    private void awaitIfUnknown(EvaluatedBlock block) {
+    /** Throws {@link Unresolved} if the block is rejected only for values that the plan does not know either. */
+    private void leaveOutIfStillUnknown(EvaluatedBlock block) {
         List<Diagnostic> awaiting = awaiting(block.diagnostics());
         if (awaiting.stream().anyMatch(Diagnostic::isError)) {
             awaiting.forEach(evaluation::report);
             throw new Unresolved();
         }
+
         List<Diagnostic> errors =
                 block.diagnostics().list().stream().filter(Diagnostic::isError).toList();
-        List<Awaits> awaited = errors.stream()
-                .map(error -> Awaits.of(block.sourceRanges().entrySet().stream()
-                        .filter(attribute -> error.subject()
-                                .filter(attribute.getValue()::contains)
-                                .isPresent())
-                        .map(attribute -> block.valueAt(attribute.getKey()))
-                        .toList()))
-                .toList();
-        if (!errors.isEmpty()
-                && awaited.stream().noneMatch(awaits -> awaits.resources().isEmpty())) {
-            for (int index = 0; index < errors.size(); index++) {
-                evaluation.report(errors.get(index).with(awaited.get(index)));
-            }
+        boolean allAwaitValues = errors.stream()
+                .noneMatch(error -> awaitedBy(error, block).resources().isEmpty());
+        if (!errors.isEmpty() && allAwaitValues) {
+            errors.forEach(error -> evaluation.report(error.with(awaitedBy(error, block))));
             throw new Unresolved();
         }
     }
 
-    /**
-     * Returns a block's values as far as the plan knows them.
-     *
-     * @param assumes whether to take the state's values where the plan knows less, for the fields that allow it
-     */
-    private Entries planned(BlockType type, EvaluatedBlock block, boolean assumes) {
+    /** Returns the resources whose values are missing from the attribute that an error points to. */
+    private static Awaits awaitedBy(Diagnostic error, EvaluatedBlock block) {
+        List<Value> values = new ArrayList<>();
+        block.sourceRanges().forEach((path, range) -> {
+            if (error.subject().filter(range::contains).isPresent()) {
+                values.add(block.valueAt(path));
+            }
+        });
+        return Awaits.of(values);
+    }
+
+    /** Returns a block's values as far as the plan knows them. */
+    private Entries plannedBody(BlockType type, EvaluatedBlock block, Fallback fallback) {
         TreeMap<String, Value> values = new TreeMap<>(block.body().entries());
         try {
             values.replaceAll((name, value) -> type.keepsReferences(name)
@@ -129,7 +147,7 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                             name,
                             value,
                             block.sourceRanges().getOrDefault(name, block.range()),
-                            assumes));
+                            fallback));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             throw new Unresolved();
@@ -137,27 +155,33 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
         return Entries.NONE.updatedWith(new Entries(values));
     }
 
-    /** An unknown value may turn out to be a reference to a block, which only its conversion makes a name. */
-    private Value planned(Schema schema, String name, Value value, SourceRange range, boolean assumes) {
+    /**
+     * Returns one field with the plan's values filled in, and converted to the field's type. The conversion is needed
+     * because an unknown value may turn out to be a reference to a block, where the field takes a name.
+     */
+    private Value planned(Schema schema, String name, Value value, SourceRange range, Fallback fallback) {
         Optional<Nested> nested =
                 schema.block(name).filter(block -> block.labelled().isEmpty());
         if (nested.isPresent() && value instanceof Entries(var entries)) {
             TreeMap<String, Value> fields = new TreeMap<>(entries);
-            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range, assumes));
+            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range, fallback));
             return Entries.NONE.updatedWith(new Entries(fields));
         } else if (nested.isPresent()) {
-            return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range, assumes));
+            return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range, fallback));
         }
-        boolean isAssumed = assumes
+        boolean isAssumed = fallback == Fallback.STATE
                 && schema.attribute(name)
-                        .filter(attribute -> attribute.need() == Attribute.Need.TO_PLAN_OR_ASSUMED)
+                        .filter(field -> field.need() == Attribute.Need.TO_PLAN_OR_ASSUMED)
                         .isPresent();
         Value known = isAssumed ? evaluation.plannedOrStored(value, range) : evaluation.planned(value, range);
+        Optional<Attribute> attribute = schema.attribute(name);
+        boolean hasBecomeKnown =
+                !known.equals(value) && !(known instanceof Value.Nothing || known instanceof Value.Later);
+        if (attribute.isEmpty() || !hasBecomeKnown) {
+            return known;
+        }
         Diagnostics problems = new Diagnostics();
-        return schema.attribute(name)
-                .filter(_ -> !known.equals(value) && !(known instanceof Value.Nothing || known instanceof Value.Later))
-                .map(attribute -> AttributeConversion.convert(known, attribute.type(), name, range, problems)
-                        .orElseThrow(() -> new EvaluationFailure(problems.list())))
-                .orElse(known);
+        return AttributeConversion.convert(known, attribute.get().type(), name, range, problems)
+                .orElseThrow(() -> new EvaluationFailure(problems.list()));
     }
 }

@@ -6,7 +6,10 @@ import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Answers what one evaluation asks about the values of resources, and remembers the answers. */
+/**
+ * Supplies the values of resources to one evaluation of a topology, such as the value that a {@code count} needs. It
+ * remembers each lookup, so that {@link #agreeWith} can tell whether newer values call for another evaluation.
+ */
 public final class PlannedValues {
     private final Optional<UnaryOperator<Value>> values;
     private final Optional<UnaryOperator<Value>> storedValues;
@@ -25,7 +28,10 @@ public final class PlannedValues {
         this.storedValues = storedValues;
     }
 
-    /** Returns those for the next evaluation. The first values that a topology gets are the state's. */
+    /**
+     * Returns the supplier for the next evaluation. The first values that a topology gets are always those of the
+     * state.
+     */
     public PlannedValues next(UnaryOperator<Value> others) {
         return new PlannedValues(Optional.of(others), Optional.of(storedValues.orElse(others)));
     }
