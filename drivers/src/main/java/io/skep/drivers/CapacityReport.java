@@ -3,7 +3,7 @@ package io.skep.drivers;
 import java.util.List;
 
 /**
- * What {@link Driver#checkCapacity} could not rule out.
+ * The doubts that remain after {@link Driver#checkCapacity} has found no reason to refuse the new machines.
  *
  * @param warnings full sentences, such as that the credentials do not permit a check
  * @param untestable what only creating a machine can tell, as phrases that follow "whether", such as {@code

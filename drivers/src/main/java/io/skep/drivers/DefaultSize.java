@@ -4,8 +4,8 @@ import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
 /**
- * A {@link Driver} whose default size follows what its cloud has on offer. The plan shows and stores the choice, and a
- * host that exists keeps the size that it has.
+ * Implemented by a {@link Driver} that picks the default machine size from what its cloud sells at the moment. The plan
+ * shows and stores the choice. A host that exists keeps its size.
  */
 public interface DefaultSize {
 

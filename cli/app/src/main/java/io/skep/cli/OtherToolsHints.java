@@ -3,7 +3,11 @@ package io.skep.cli;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what skep does in place of the commands and flags of Docker, Compose, kubectl, Helm, Ansible and Kamal. */
+/**
+ * Says what to do in skep when a user types a command or a flag of Docker, Compose, kubectl, Helm, Ansible or Kamal.
+ * For example, the hint for {@code skep up} is to run {@code skep apply}. The switches below return null for a word
+ * that has no hint.
+ */
 final class OtherToolsHints {
     private static final String APPLY = "To create or update what the topology describes, run `skep apply`.";
     private static final String FROM_COMPOSE =
@@ -27,27 +31,34 @@ final class OtherToolsHints {
 
     /** Returns a hint for a command that skep does not have. The arguments start with its name. */
     static Optional<String> forCommand(List<String> arguments) {
-        String noun = arguments.getFirst();
-        List<String> rest = arguments.stream()
+        String command = arguments.getFirst();
+        List<String> words = arguments.stream()
                 .skip(1)
                 .filter(argument -> !argument.startsWith("-"))
                 .toList();
-        if (forVerb(noun)
-                        .filter(hint -> hint.equals(APPLY) || hint.equals(DEPLOY))
-                        .isPresent()
-                && arguments.stream().anyMatch(argument -> argument.matches(".*\\.ya?ml"))) {
+        boolean namesYamlFile = arguments.stream().anyMatch(argument -> argument.matches(".*\\.ya?ml"));
+        if (meansApply(command) && namesYamlFile) {
             return Optional.of(STACK);
         }
-        Optional<String> general = forNoun(noun);
-        if (general.isEmpty()) {
-            return noun.equals("get") && !rest.isEmpty()
-                    ? Optional.of(STATUS)
-                    : TerraformHints.forCommand(noun).or(() -> forVerb(noun));
+        if (command.equals("get") && !words.isEmpty()) {
+            return Optional.of(STATUS);
         }
-        return rest.stream()
-                .flatMap(verb -> forSubcommand(noun, verb).stream())
+
+        Optional<String> nounHint = forNoun(command);
+        if (nounHint.isEmpty()) {
+            return TerraformHints.forCommand(command).or(() -> forVerb(command));
+        }
+        // For "service ls", the verb gives a more exact hint than the noun.
+        return words.stream()
+                .flatMap(verb -> forSubcommand(command, verb).stream())
                 .findFirst()
-                .or(() -> general);
+                .or(() -> nounHint);
+    }
+
+    private static boolean meansApply(String verb) {
+        return forVerb(verb)
+                .filter(hint -> hint.equals(APPLY) || hint.equals(DEPLOY))
+                .isPresent();
     }
 
     private static Optional<String> forSubcommand(String noun, String verb) {
@@ -164,23 +175,26 @@ final class OtherToolsHints {
             case "status" ->
                 Optional.of("`skep status` shows the whole cluster. For one service, run `skep ps SERVICE`.");
             case "swarm" -> word.matches("ls|list|info|status|inspect") ? Optional.of(STATUS) : forVerb(word);
-            case "state", "workspace", "volume" ->
-                switch (word) {
-                    case "ls" -> Optional.of("Run `skep " + command + " list`.");
-                    case "use", "switch" -> Optional.of("To change the workspace, run `skep workspace select NAME`.");
-                    case "create", "rm", "remove", "delete" ->
-                        Optional.of(
-                                switch (command) {
-                                    case "volume" ->
-                                        "Add or delete a block such as `volume \"data\" { host = host.alpha }`, and run `skep apply`.";
-                                    case "workspace" ->
-                                        "Run `skep workspace new NAME` or `skep workspace delete NAME`.";
-                                    default ->
-                                        "To forget a resource without destroying it, run `skep state rm ADDRESS`.";
-                                });
-                    default -> Optional.empty();
-                };
+            case "state", "workspace", "volume" -> forUnknownSubcommand(command, word);
             default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> forUnknownSubcommand(String command, String word) {
+        return switch (word) {
+            case "ls" -> Optional.of("Run `skep " + command + " list`.");
+            case "use", "switch" -> Optional.of("To change the workspace, run `skep workspace select NAME`.");
+            case "create", "rm", "remove", "delete" -> Optional.of(howToAddOrRemove(command));
+            default -> Optional.empty();
+        };
+    }
+
+    private static String howToAddOrRemove(String command) {
+        return switch (command) {
+            case "volume" ->
+                "Add or delete a block such as `volume \"data\" { host = host.alpha }`, and run `skep apply`.";
+            case "workspace" -> "Run `skep workspace new NAME` or `skep workspace delete NAME`.";
+            default -> "To forget a resource without destroying it, run `skep state rm ADDRESS`.";
         };
     }
 
@@ -194,10 +208,13 @@ final class OtherToolsHints {
         boolean plans = changes || command.equals("plan");
         return Optional.ofNullable(
                 switch (flag) {
-                    case "-f", "--file", "--filename", "-c", "--compose-file", "--config-file" ->
-                        flag.equals("-f") && command.equals("destroy")
-                                ? "To skip the approval, use -auto-approve."
-                                : plans || command.matches("validate|init|") ? topologyFile(command) : null;
+                    case "-f", "--file", "--filename", "-c", "--compose-file", "--config-file" -> {
+                        if (flag.equals("-f") && command.equals("destroy")) {
+                            yield "To skip the approval, use -auto-approve.";
+                        }
+                        boolean readsTopology = plans || command.isEmpty() || command.matches("validate|init");
+                        yield readsTopology ? topologyFile(command) : null;
+                    }
                     case "-C", "--dir", "--directory", "--project-directory", "--cwd" ->
                         "To use another directory, run `skep -chdir=DIR COMMAND`.";
                     case "-y", "--yes", "--assume-yes", "--approve", "--confirm", "--no-confirm", "--non-interactive" ->
@@ -227,12 +244,14 @@ final class OtherToolsHints {
                     case "--with-registry-auth" -> "Set `registry_auth = true` in the service's block.";
                     case "-e", "--env", "--extra-vars", "--set", "--env-file", "--values", "--vars", "--variable" ->
                         VARIABLES;
-                    case "-i", "--inventory", "--it", "--ti", "-t", "--interactive", "--tty" ->
-                        command.equals("exec")
-                                ? "Run `skep exec -service=SERVICE -- COMMAND`. For a shell on a host, run `skep ssh HOST`."
-                                : flag.matches("-i|--inventory")
-                                        ? "The hosts are blocks of the topology. To generate them, run `skep init -ansible=INVENTORY`."
-                                        : null;
+                    case "-i", "--inventory", "--it", "--ti", "-t", "--interactive", "--tty" -> {
+                        if (command.equals("exec")) {
+                            yield "Run `skep exec -service=SERVICE -- COMMAND`. For a shell on a host, run `skep ssh HOST`.";
+                        }
+                        yield flag.matches("-i|--inventory")
+                                ? "The hosts are blocks of the topology. To generate them, run `skep init -ansible=INVENTORY`."
+                                : null;
+                    }
                     case "-l", "--limit", "--only", "--host", "--hosts", "--service", "--tags" ->
                         plans
                                 ? "To limit it to one resource, pass -target=ADDRESS, such as host.NAME or service.NAME."

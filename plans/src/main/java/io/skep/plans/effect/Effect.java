@@ -4,8 +4,11 @@ import io.skep.plans.resource.Address;
 import java.util.Map;
 
 /**
- * One thing that a step may do to the running world. A step's effects are an upper bound: it may find that it has less to do, but never
- * does more. Saved plans store them under the names in {@link #STORED_NAMES}.
+ * One thing that a step may do to running hosts, services or data, such as restarting an engine or erasing a volume.
+ * The ordering rules and a plan's impact section are computed from effects.
+ *
+ * <p>A step's effects are an upper bound: the step may find that it has less to do, but it never does more. Saved plans
+ * store effects under the names in {@link #STORED_NAMES}.
  */
 public sealed interface Effect {
 

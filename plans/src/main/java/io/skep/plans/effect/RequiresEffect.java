@@ -6,10 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method or a command that restarts, stops, leaves or deletes. The build fails if a step can reach it and declares none of
- * these effects.
+ * Marks a method or a command that restarts, stops or deletes something. A build check fails if a step can call it
+ * without declaring one of the listed {@link Effect}s. That keeps a plan's impact complete.
  *
- * <p>A marked member knows best what its own calls do, so its mark replaces the marks of the members that it uses directly.
+ * <p>If a marked method calls other marked members directly, only its own mark counts.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.FIELD})

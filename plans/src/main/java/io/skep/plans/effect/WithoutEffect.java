@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a member whose direct use of a {@link RequiresEffect} member disturbs nothing, such as the removal of a container that skep
- * created for a moment.
+ * Exempts a method from the build check of {@link RequiresEffect}, because its direct call of a marked member disturbs
+ * nothing. An example is the removal of a temporary container that skep itself created.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.FIELD})

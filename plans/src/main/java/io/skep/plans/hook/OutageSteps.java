@@ -4,7 +4,10 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import java.util.List;
 
-/** The steps that a host's engine needs around an outage that another module plans. Each belongs to the given host or node. */
+/**
+ * Supplies the engine's steps around a reboot of its host. The drivers plan reboots, but cannot depend on the module
+ * that manages engines. In each method, {@code owner} is the host or node that the steps belong to.
+ */
 @FunctionalInterface
 public interface OutageSteps {
 

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  */
 public record PortListener(String address, String ports, String user, Optional<String> program, boolean isDockers) {
 
-    /** The engine is asked only if it runs, because its socket would start it. Without a proxy, a published port has no socket. */
+    /**
+     * Lists the listening sockets, and the containers' published ports, which have no socket if the userland proxy is
+     * off. It asks the engine only if that runs, because connecting to the engine's socket would start it.
+     */
     public static final Command COMMAND = Command.readOnly("sh", "-c", """
             sockets=$(ss -Hlntup 2> /dev/null || netstat -lntup) || exit
             printf '%s\\n' "$sockets" | sed 's/^/socket /'

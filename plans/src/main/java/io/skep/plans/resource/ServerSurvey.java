@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a plan's refresh learned by logging in to the hosts. It is no part of the observed state, so it makes no saved plan
- * stale.
+ * What the refresh learned by logging in to the hosts. It is kept apart from the observed state, so a change in it does
+ * not make a saved plan stale.
  *
  * @param hostnames what each server calls itself, if skep did not name it
  * @param refused the hosts whose login failed for a reason that waiting does not change

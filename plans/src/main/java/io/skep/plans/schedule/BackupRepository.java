@@ -56,7 +56,10 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
         return withSettings(Command.readOnly(words(Stream.of("snapshots", "--json", "--no-lock"))));
     }
 
-    /** Returns the repository's format, or empty if it certainly does not exist. An old restic names it by refusing it. */
+    /**
+     * Returns the repository's format version, or empty if it certainly does not exist. If an old restic rejects the
+     * repository, its version is 2.
+     */
     public Optional<Integer> format(ReadContext context) throws RemoteException, InterruptedException {
         CommandResult result = context.connectReadOnly(host)
                 .query(withSettings(Command.readOnly(words(Stream.of("cat", "config", "--no-lock")))));
@@ -120,13 +123,17 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
         return new RemoteException(
                         host.label() + " cannot open the backup repository of volume " + spec.volume() + ": " + cause,
                         false)
-                .advising(NextStep.manual(
-                        cause.contains("wrong password")
-                                ? "Set the backup's password to the one that the repository has. `restic key add` gives it another."
-                                : cause.contains(TOO_OLD)
-                                        ? "Give " + host.label()
-                                                + " restic 0.14 or later, with the block restic \"release\" { archive { url = \"...\"  sha256 = \"...\" } }."
-                                        : "Check the backup's repository and environment, and that " + host.label()
-                                                + " can reach the repository."));
+                .advising(NextStep.manual(adviceFor(cause)));
+    }
+
+    private String adviceFor(String cause) {
+        if (cause.contains("wrong password")) {
+            return "Set the backup's password to the one that the repository has. `restic key add` gives it another.";
+        }
+        if (cause.contains(TOO_OLD)) {
+            return "Give " + host.label()
+                    + " restic 0.14 or later, with the block restic \"release\" { archive { url = \"...\"  sha256 = \"...\" } }.";
+        }
+        return "Check the backup's repository and environment, and that " + host.label() + " can reach the repository.";
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A backup's {@code keep}. restic applies it on the host, and this class foresees the result.
+ * The {@code keep} of a backup, such as {@code { daily = 7, weekly = 4 }}. restic removes the snapshots on the host.
+ * This class predicts which ones it will remove, so that a plan can list them.
  *
  * @param keep how many snapshots stay, by period; empty if all do
  */
@@ -66,13 +67,14 @@ public record Retention(SortedMap<String, Long> keep) {
         if (keep.isEmpty() || series.isEmpty()) {
             return List.of();
         }
+        // The snapshot of the next backup takes up a place in each period too.
         Snapshot coming = new Snapshot(
                 "",
                 next,
                 Snapshot.Quality.GOOD,
                 "",
-                false,
-                false,
+                /* atRest= */ false,
+                /* manual= */ false,
                 series.getLast().offset());
         Map<String, List<Snapshot>> groups = Stream.concat(series.stream(), Stream.of(coming))
                 .filter(snapshot -> !snapshot.manual())
@@ -88,7 +90,10 @@ public record Retention(SortedMap<String, Long> keep) {
                 .toList();
     }
 
-    /** Returns the newest snapshot of each of the last {@code count} periods that have one. */
+    /**
+     * Returns the newest snapshot of each of the last {@code count} periods that have one. For {@code daily = 7}, that
+     * is the last snapshot of each of seven days.
+     */
     private static List<Snapshot> newestOfEach(String period, long count, List<Snapshot> group) {
         Map<String, Snapshot> newest = new LinkedHashMap<>();
         group.reversed().forEach(snapshot -> newest.putIfAbsent(periodOf(period, snapshot), snapshot));

@@ -23,8 +23,9 @@ public record Snapshot(
     public static final String LATEST = "latest";
 
     /**
-     * A volume that a cluster creates starts a family of series, at a multiple of this. Its restores count up from there, so their
-     * snapshots are recognized even if the state never learned their series.
+     * The size of a <em>family</em> of series. A new volume starts at a multiple of this number, such as series 2000.
+     * Each restore counts up, to 2001 and 2002. So a snapshot is recognized as this volume's even if the state never
+     * learned its series.
      */
     private static final long FAMILY = 1000;
 

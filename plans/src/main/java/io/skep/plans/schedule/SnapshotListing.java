@@ -53,7 +53,8 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
 
     /** Reads the output of {@code restic snapshots --json}. */
     static SnapshotListing parse(JsonNode listed, Ownership owner, String volume) {
-        // A new tag makes a new snapshot, and append-only storage keeps the old one too.
+        // Changing a tag copies the snapshot, and append-only storage keeps the original. Only the later quality
+        // counts.
         Map<String, Entry> byOriginal = new LinkedHashMap<>();
         for (JsonNode json : listed) {
             byOriginal.merge(
@@ -122,8 +123,9 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
     }
 
     /**
-     * Returns the others that may hold this volume's data from before a renaming: those of its name in another topology, and those of
-     * this topology whose name no volume has any more.
+     * Returns the snapshots that may hold this volume's data from before a renaming. Either the topology was renamed,
+     * and they have the volume's name. Or the volume was renamed, and they have a name that this topology no longer
+     * declares.
      */
     public List<Other> possiblyRenamed(String topology, String volume, Collection<String> declared) {
         return others.stream()

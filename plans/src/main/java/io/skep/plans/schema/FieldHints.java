@@ -1,9 +1,11 @@
 package io.skep.plans.schema;
 
+import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.schema.OtherToolsWords.Sentences;
 import io.skep.plans.schema.OtherToolsWords.Synonyms;
 import io.skep.plans.text.value.NameSuggester;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -19,12 +21,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what to write in place of a name that one block does not have: skep's word for it, the block in which it belongs, or
- * its correct spelling.
+ * Suggests what to write in place of an unknown field name in a block. In this order, it tries:
+ *
+ * <ol>
+ *   <li>skep's word for another tool's word, such as {@code env} for {@code environment}
+ *   <li>a nested or an enclosing block that has the field
+ *   <li>a similar spelling
+ *   <li>another type of block that has the field
+ * </ol>
+ *
+ * <p>If none fits, it lists the block's fields.
  */
 public final class FieldHints {
     private static final String TOP_LEVEL = "topology";
-    /** Loading the schemas of all drivers is slow, so only the one in use is searched, or else this one. */
+    /**
+     * The driver whose fields are searched if the block names none. Loading the schemas of all drivers would be slow.
+     */
     private static final String USUAL_LABEL = "generic";
 
     private static final int MAX_LISTED_NAMES = 16;
@@ -35,7 +47,10 @@ public final class FieldHints {
     private final Optional<FieldHints> parent;
     private final Supplier<SortedMap<String, Schema>> blockTypes;
 
-    /** A field, and how to write it from the block where the search began. */
+    /**
+     * A field that the search has found. {@code depth} counts the nested blocks around it, and {@code form} shows how
+     * to write it.
+     */
     private record Found(int depth, String path, String form) {}
 
     private FieldHints(
@@ -102,8 +117,8 @@ public final class FieldHints {
         SortedSet<String> names = names();
         names.addAll(reservedNames);
         return sentences(path, name)
-                .or(() -> first(meanings, 0).map(FieldHints::rename))
-                .or(() -> first(meanings, Integer.MAX_VALUE).map(found -> "Write `" + found.form() + "`."))
+                .or(() -> findFirstField(meanings, 0).map(FieldHints::rename))
+                .or(() -> findFirstField(meanings, Integer.MAX_VALUE).map(found -> "Write `" + found.form() + "`."))
                 .or(() -> inEnclosingBlock(name))
                 .or(() -> NameSuggester.hint(name, names))
                 .or(() -> sentences(OtherToolsWords.ANY_BLOCK, name))
@@ -144,17 +159,21 @@ public final class FieldHints {
                 .orElse(List.of());
     }
 
-    private Optional<Found> first(List<String> meanings, int maxDepth) {
-        return meanings.stream()
-                .flatMap(meaning -> search(schema, meaning)
-                        .filter(found -> found.depth() <= maxDepth)
-                        .min(Comparator.comparingInt(Found::depth))
-                        .stream())
-                .findFirst();
+    /** Returns the least deeply nested field with the first of these names that has any. */
+    private Optional<Found> findFirstField(List<String> names, int maxDepth) {
+        for (String name : names) {
+            Optional<Found> nearest = search(schema, name)
+                    .filter(found -> found.depth() <= maxDepth)
+                    .min(Comparator.comparingInt(Found::depth));
+            if (nearest.isPresent()) {
+                return nearest;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> inEnclosingBlock(String name) {
-        return parent.flatMap(outer -> outer.first(List.of(OtherToolsWords.snakeCase(name)), 1)
+        return parent.flatMap(outer -> outer.findFirstField(List.of(OtherToolsWords.snakeCase(name)), 1)
                 .map(found -> "Move it out of this block, into " + outer.path + ": `" + found.form() + "`.")
                 .or(() -> outer.inEnclosingBlock(name)));
     }
@@ -184,28 +203,30 @@ public final class FieldHints {
                 .map(found -> new Found(found.depth(), type.getKey(), found.form()));
     }
 
+    /** Returns every attribute and block of this name in a schema, at any depth. */
     private Stream<Found> search(Schema within, String name) {
-        Stream<Found> here = Stream.concat(
-                        within.attribute(name).map(FieldForms::of).stream(),
-                        within.block(name).map(this::form).stream())
-                .map(form -> new Found(0, name, form));
-        Stream<Found> deeper = within.blocks().stream()
-                .flatMap(block -> search(FieldForms.schemaOf(block, label(block)), name)
-                        .map(found -> new Found(
-                                found.depth() + 1, name, FieldForms.around(block, label(block), found.form()))));
-        return Stream.concat(here, deeper);
+        List<Found> matches = new ArrayList<>();
+        within.attribute(name).ifPresent(attribute -> matches.add(new Found(0, name, FieldForms.of(attribute))));
+        within.block(name).ifPresent(block -> matches.add(new Found(0, name, form(block))));
+        for (Nested block : within.blocks()) {
+            String label = label(block);
+            for (Found inner : search(FieldForms.schemaOf(block, label), name).toList()) {
+                matches.add(new Found(inner.depth() + 1, name, FieldForms.around(block, label, inner.form())));
+            }
+        }
+        return matches.stream();
     }
 
+    /** Returns the label to use in a sample of a nested block: the user's own, or else the usual one, or else any. */
     private String label(Nested block) {
-        Set<String> labels = block.labelled().names();
-        return Stream.concat(
-                        body.blocks(block.name()).stream()
-                                .flatMap(written -> written.labels().stream())
-                                .map(label -> label.text()),
-                        Stream.concat(Stream.of(USUAL_LABEL), labels.stream()))
-                .filter(labels::contains)
-                .findFirst()
-                .orElse("");
+        Set<String> valid = block.labelled().names();
+        List<String> candidates = new ArrayList<>();
+        for (Block written : body.blocks(block.name())) {
+            written.labels().forEach(label -> candidates.add(label.text()));
+        }
+        candidates.add(USUAL_LABEL);
+        candidates.addAll(valid);
+        return candidates.stream().filter(valid::contains).findFirst().orElse("");
     }
 
     private String listFields() {

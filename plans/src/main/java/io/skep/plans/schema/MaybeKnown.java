@@ -5,8 +5,11 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * A field that may be unknown: a value that only apply produces, or a secret of which the state has only the digest. Unknown is not
- * unset, so each use says what it does about it. A field that has a default is never unset.
+ * A field that has a known value, is unset, or has a value that skep does not know. A value is unknown if only apply
+ * produces it, or if it is a secret of which the state has only the digest.
+ *
+ * <p>The type keeps callers from mistaking an unknown value for an unset one. A field that has a default is never
+ * unset.
  */
 public sealed interface MaybeKnown<T> {
 
@@ -16,7 +19,10 @@ public sealed interface MaybeKnown<T> {
 
     record Unknown<T>(List<UnknownField> fields) implements MaybeKnown<T> {}
 
-    /** Returns the value if there is one to act on. It suits a check or a message that can wait, and no decision about the default. */
+    /**
+     * Returns the value, or empty if it is unset or unknown. Use it for a check or a message that can be skipped. Do
+     * not use it to fall back to a default.
+     */
     default Optional<T> known() {
         return this instanceof Known<T>(T value) ? Optional.of(value) : Optional.empty();
     }

@@ -11,7 +11,17 @@ import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 
-/** Keeps a number in an attribute from losing a digit or a unit, or warns if releases have read it that way. */
+/**
+ * Guards an attribute against a number that does not mean what the user wrote.
+ *
+ * <ul>
+ *   <li>In a string attribute, the number {@code 28.10} would become "28.1". In YAML, it keeps its spelling.
+ *       In HCL, earlier releases have read it as "28.1", so it gets a warning instead.
+ *   <li>In a size, {@code 512} means bytes, where megabytes were probably meant. It gets a warning.
+ * </ul>
+ *
+ * @param name the attribute's path
+ */
 public record NumberSpelling(String name, Diagnostics diagnostics) {
     /** Marks the warning about a size. The catalog, which depends on this package, declares the same ID. */
     public static final WarningTag MISSING_UNIT = new WarningTag("size-without-unit", Risk.NONE, List.of());
@@ -42,7 +52,7 @@ public record NumberSpelling(String name, Diagnostics diagnostics) {
 
     /** Warns about a size that seems to lack its unit. */
     void checkUnit(Value value, Type type, SourceRange range) {
-        // A service refuses so little memory itself.
+        // A service's resources need no warning, because the service rejects so little memory with an error.
         if (type instanceof Type.Size
                 && !name.startsWith("resources.")
                 && (value instanceof Value.Numeric || value instanceof Value.Text)) {

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What other tools call skep's blocks and fields. The table is read only once a topology has an unknown name. */
+/**
+ * The table of what other tools call skep's blocks and fields, from {@code other-tools-words.txt}. It is read only once
+ * a topology has an unknown name.
+ */
 final class OtherToolsWords {
     static final String ANY_BLOCK = "*";
 

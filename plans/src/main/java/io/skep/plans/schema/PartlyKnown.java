@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A list or map that may be unknown, as a whole or in some elements.
  *
- * @param known the elements that are known, which says nothing about what the whole lacks
+ * @param known the elements that are known. An element that is not among them may still turn up at apply.
  */
 public record PartlyKnown<T>(T known, List<UnknownField> unknown) {
 

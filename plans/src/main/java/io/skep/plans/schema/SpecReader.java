@@ -34,6 +34,9 @@ import java.util.function.Function;
  * that, and {@link Entries} allows it of its values. For any other, reading throws an {@link UnknownFieldException}. A secret
  * that is read from a state is unknown too.
  *
+ * <p>For example, {@code record Tls(int port, MaybeKnown<String> name)} reads a {@code tls} block. Its name may be unknown
+ * at plan time, but its port may not.
+ *
  * <p>A secret yields its content, so a record must be neither stored nor printed.
  */
 public final class SpecReader<T extends Record> {
@@ -65,6 +68,7 @@ public final class SpecReader<T extends Record> {
         }
     }
 
+    /** How to read one Java type, and the value of a component of that type if its field is unset. */
     private record Conversion(Converter converter, Object empty) {
         /** Returns a conversion that has no result for an unknown value. */
         static Conversion ofKnown(Converter converter, Object empty) {
@@ -84,13 +88,13 @@ public final class SpecReader<T extends Record> {
             return ofKnown((value, _) -> convert.apply(value), empty);
         }
 
-        Object or(Value value, Reading reading, Object otherwise) {
+        Object convertOrElse(Value value, Reading reading, Object otherwise) {
             Optional<?> converted = converter.convert(value, reading);
             return converted.isPresent() ? converted.get() : otherwise;
         }
 
         /** Converts an element of a list or map, which is left out if a part of it is unknown. */
-        Optional<?> whole(Value value, Reading reading) {
+        Optional<?> convertIfFullyKnown(Value value, Reading reading) {
             int before = reading.unknown().size();
             return converter
                     .convert(value, reading)
@@ -142,8 +146,8 @@ public final class SpecReader<T extends Record> {
     }
 
     /**
-     * Reads the values as if their unknown parts were not there. It is only for a record that apply reads again, with all values,
-     * and from which a plan takes no more than checks and descriptions. {@code KnownPartsTest} lists those.
+     * Reads the values as if their unknown parts were unset. Use it only for checks and descriptions in a plan, of a
+     * record that apply reads again with all values. {@code KnownPartsTest} lists the callers.
      */
     public T readKnownParts(Entries values) {
         return construct(arguments(values, new Reading("", List.of(), false)));
@@ -154,7 +158,8 @@ public final class SpecReader<T extends Record> {
         for (int index = 0; index < arguments.length; index++) {
             Component component = components.get(index);
             Reading reading = new Reading(component.field(), outer.unknown(), outer.isStrict());
-            arguments[index] = component.conversion().or(values.get(component.field()), reading, component.otherwise());
+            arguments[index] =
+                    component.conversion().convertOrElse(values.get(component.field()), reading, component.otherwise());
         }
         return arguments;
     }
@@ -189,7 +194,8 @@ public final class SpecReader<T extends Record> {
         return new Component(
                 field,
                 conversion,
-                conversion.or(attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), reading, otherwise));
+                conversion.convertOrElse(
+                        attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), reading, otherwise));
     }
 
     private static String snakeCase(String name) {
@@ -325,13 +331,15 @@ public final class SpecReader<T extends Record> {
 
     private static List<Object> list(List<? extends Value> items, Conversion element, Reading reading) {
         List<Object> list = new ArrayList<>();
-        items.forEach(item -> element.whole(item, reading).ifPresent(list::add));
+        items.forEach(item -> element.convertIfFullyKnown(item, reading).ifPresent(list::add));
         return Collections.unmodifiableList(list);
     }
 
     private static SortedMap<String, Object> map(Entries entries, Conversion element, Reading reading) {
         SortedMap<String, Object> map = new TreeMap<>();
-        entries.entries().forEach((key, value) -> element.whole(value, reading).ifPresent(item -> map.put(key, item)));
+        entries.entries()
+                .forEach((key, value) ->
+                        element.convertIfFullyKnown(value, reading).ifPresent(item -> map.put(key, item)));
         return Collections.unmodifiableSortedMap(map);
     }
 }

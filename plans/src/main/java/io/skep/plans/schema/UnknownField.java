@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Values;
  */
 public record UnknownField(String name, Value value) {
 
-    /** Returns whether the value is a part of another one. */
+    /** Returns whether this unknown value occurs somewhere inside the given value. */
     public boolean isIn(Value whole) {
         return OpaqueValues.leaves(OpaqueValues.reveal(whole)).anyMatch(Values.revealed(value)::equals);
     }

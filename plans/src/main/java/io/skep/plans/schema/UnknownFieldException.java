@@ -7,7 +7,10 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Code needed a field whose value is unknown. Whoever knows the field's block or resource catches this, and says where it is. */
+/**
+ * Thrown when code needs the value of a field that is not known yet. A caller that knows the field's block or resource
+ * catches it, and adds the location.
+ */
 public final class UnknownFieldException extends UserError {
     private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Shows how to write a value of the wrong type, where possible with the user's own content. */
+/**
+ * Shows how to correct a value of the wrong type, where possible with the user's own content. For a duration, {@code "2
+ * days"} gets the hint to write {@code "48h"}. For a command, {@code "npm start"} gets the hint to write {@code ["npm",
+ * "start"]}.
+ */
 final class ValueHints {
     private static final int MAX_QUOTED_LENGTH = 120;
     private static final Pattern COMMAND_FIELD =

@@ -12,11 +12,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reading a topology that nobody has asked to run, as an editor does. While a thread inspects, unsaved text takes the
- * place of a file, and what only running something would tell is unknown.
+ * The mode in which the language server reads a topology. Opening a file in an editor must never run anything.
  *
- * <p>Whatever starts a process, sends an HTTP request or replaces a file calls {@link #refuse} first. So code that
- * overlooks an inspection fails it, and runs nothing.
+ * <p>While a thread is inspecting, the editor's unsaved text takes the place of a file's content. A value that would
+ * need a program or a request is unknown.
+ *
+ * <p>As a safeguard, all code that starts a process, sends an HTTP request or replaces a file calls {@link #refuse}
+ * first. Code that overlooks this mode therefore fails, instead of running something.
  */
 public final class Inspection {
     private static final ScopedValue<Inspection> CURRENT = ScopedValue.newInstance();
@@ -51,7 +53,10 @@ public final class Inspection {
         }
     }
 
-    /** Returns whether a value that a run would get from outside is to be unknown, and if so, notes that one is. */
+    /**
+     * Called before getting a value from outside. Returns true during an inspection, and notes that a value has stayed
+     * unknown.
+     */
     public static boolean leavesUnknown() {
         if (isActive()) {
             CURRENT.get().hasUnknowns = true;

@@ -1,9 +1,11 @@
 package io.skep.plans.warning;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.WarningTag;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One entry of an {@code accept_warnings} argument. In the {@code skep} block it covers the whole topology, and then
@@ -25,11 +27,14 @@ public record Acceptance(
 
     /** Returns whether this accepts a diagnostic. It never accepts an error. */
     public boolean accepts(Diagnostic diagnostic) {
-        return diagnostic
-                .tag()
-                .filter(tag -> tag.id().equals(id))
-                .filter(tag -> blocks.isEmpty() || isInBlocks(diagnostic) || coversAny(tag.resources()))
-                .isPresent();
+        Optional<WarningTag> tag = diagnostic.tag();
+        if (tag.isEmpty() || !tag.get().id().equals(id)) {
+            return false;
+        }
+        boolean coversWholeTopology = blocks.isEmpty();
+        return coversWholeTopology
+                || isInBlocks(diagnostic)
+                || coversAny(tag.get().resources());
     }
 
     private boolean isInBlocks(Diagnostic diagnostic) {

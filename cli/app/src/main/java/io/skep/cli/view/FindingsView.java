@@ -7,7 +7,10 @@ import io.skep.plans.core.state.RunFinding.Verdict;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Renders what an apply found when it read back, for its own output and for the history. */
+/**
+ * Renders what an apply really restarted, moved or left out of service, for the apply's own output and for {@code skep
+ * history}.
+ */
 public final class FindingsView {
 
     private static final int MAX_PLAIN_LINES = 20;
@@ -18,7 +21,12 @@ public final class FindingsView {
 
     private FindingsView() {}
 
-    /** Returns the findings under a heading for each verdict. Unless {@code full} is set, shortens the lists that need no attention. */
+    /**
+     * Returns the findings under a heading for each verdict.
+     *
+     * @param alarming highlights a heading that needs the user's attention
+     * @param full whether to list every finding, instead of shortening the lists that need no attention
+     */
     public static String render(List<RunFinding> findings, UnaryOperator<String> alarming, boolean full) {
         StringBuilder out = new StringBuilder();
         for (Verdict verdict : ORDER) {
@@ -31,10 +39,11 @@ public final class FindingsView {
             out.append(isAlarm(verdict) ? alarming.apply(heading(verdict)) : heading(verdict))
                     .append('\n');
             int shown = full || isAlarm(verdict) ? group.size() : Math.min(group.size(), MAX_PLAIN_LINES);
-            group.subList(0, shown)
-                    .forEach(finding -> out.append("  ")
-                            .append(ControlCharacters.escapeName(finding.message()))
-                            .append('\n'));
+            for (RunFinding finding : group.subList(0, shown)) {
+                out.append("  ")
+                        .append(ControlCharacters.escapeName(finding.message()))
+                        .append('\n');
+            }
             if (shown < group.size()) {
                 out.append("  and ").append(group.size() - shown).append(" more, which `skep history RUN` lists\n");
             }

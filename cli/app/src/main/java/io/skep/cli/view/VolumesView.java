@@ -14,12 +14,12 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.data.OldCopy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders declared volumes and their snapshots, for {@code skep volume} and {@code skep status}. */
@@ -43,12 +43,9 @@ public record VolumesView(Instant now) {
                 ? "The state has no declared volumes. A volume block with a host declares one.\n"
                 : table.render();
         List<String> unread = old.unread().stream().map(Address::label).toList();
-        return (declared
-                        + oldCopies(old.copies())
-                        + (unread.isEmpty()
-                                ? ""
-                                : "\nThe copies on " + Wording.list(unread, 5) + " could not be read."))
-                .stripTrailing();
+        String unreadNote =
+                unread.isEmpty() ? "" : "\nThe copies on " + Wording.list(unread, 5) + " could not be read.";
+        return (declared + oldCopies(old.copies()) + unreadNote).stripTrailing();
     }
 
     private String oldCopies(List<OldCopy> copies) {
@@ -64,27 +61,29 @@ public record VolumesView(Instant now) {
                         + " `skep volume erase NAME` frees its space.\n";
     }
 
-    /** Has a column for drills only if a volume has one. */
-    private Table table(List<VolumeHealth> volumes, List<String> titles, Function<VolumeHealth, List<String>> cells) {
-        int timers = volumes.stream().anyMatch(volume -> volume.drills().isPresent()) ? 2 : 1;
-        Table table = new Table(row(
-                List.of("VOLUME", "HOST", "STATUS"),
-                titles,
-                Stream.of("LAST GOOD BACKUP", "LAST PROVEN RESTORE").limit(timers)));
+    /** Builds the table of volumes, with extra columns before the backups. It has a column for drills only if a volume has one. */
+    private Table table(
+            List<VolumeHealth> volumes, List<String> extraTitles, Function<VolumeHealth, List<String>> extraCells) {
+        boolean hasDrills = volumes.stream().anyMatch(volume -> volume.drills().isPresent());
+        List<String> titles = new ArrayList<>(List.of("VOLUME", "HOST", "STATUS"));
+        titles.addAll(extraTitles);
+        titles.add("LAST GOOD BACKUP");
+        if (hasDrills) {
+            titles.add("LAST PROVEN RESTORE");
+        }
+
+        Table table = new Table(titles.toArray(String[]::new));
         for (VolumeHealth volume : volumes) {
-            table.addRow(row(
-                    List.of(volume.name(), volume.host().label(), volume.statusWord()),
-                    cells.apply(volume),
-                    Stream.of(
-                                    volume.backups().map(this::describe).orElse("no backups"),
-                                    volume.drills().map(this::describe).orElse("no drill"))
-                            .limit(timers)));
+            List<String> cells =
+                    new ArrayList<>(List.of(volume.name(), volume.host().label(), volume.statusWord()));
+            cells.addAll(extraCells.apply(volume));
+            cells.add(volume.backups().map(this::describe).orElse("no backups"));
+            if (hasDrills) {
+                cells.add(volume.drills().map(this::describe).orElse("no drill"));
+            }
+            table.addRow(cells.toArray(String[]::new));
         }
         return table;
-    }
-
-    private static String[] row(List<String> first, List<String> middle, Stream<String> last) {
-        return Stream.of(first, middle, last.toList()).flatMap(List::stream).toArray(String[]::new);
     }
 
     private String describe(TimerHealth timer) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The backups of a volume, or its drills.
+ * The health of one of a volume's two timers: the one that takes backups, or the one that runs restore drills.
  *
  * @param record empty if the timer is missing or could not be read
  * @param missed the time of the run that is late
@@ -41,6 +41,8 @@ public record TimerHealth(Cron schedule, Optional<BackupRecord> record, Optional
     }
 
     /**
+     * Returns the timer's most serious problem, if it has one.
+     *
      * @param action {@code backup} or {@code drill}, which is also the command that runs one
      * @param installed whether the refresh found the timer
      */

@@ -20,7 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds data that a declared volume or its backups seem to protect, but do not. */
+/**
+ * Finds data that is less safe than a declared volume suggests, for {@code skep status}. There are three cases:
+ *
+ * <ul>
+ *   <li>The volume's keeper does not run. That is the container that keeps {@code docker volume prune} from removing
+ *       it.
+ *   <li>A service writes to an anonymous volume, which is neither backed up nor moved.
+ *   <li>The volume has backups, but no service mounts it.
+ * </ul>
+ */
 final class UnprotectedData {
 
     private UnprotectedData() {}
@@ -84,12 +93,17 @@ final class UnprotectedData {
         return problems;
     }
 
-    /** The state does not have a source that is sensitive. */
+    /**
+     * Returns whether a service may mount the volume. The state does not store a sensitive source, so that could be any
+     * volume.
+     */
     private static boolean mayBeMounted(State state, String name) {
         return state.resources().values().stream()
                 .filter(stored -> stored.address().is(Kinds.SERVICE))
                 .flatMap(stored -> ServiceSpec.of(stored.spec()).mounts().stream())
-                .anyMatch(mount ->
-                        mount.source().known().map(name::equals).orElse(!(mount.rawSource() instanceof Value.Nothing)));
+                .anyMatch(mount -> {
+                    boolean hasSource = !(mount.rawSource() instanceof Value.Nothing);
+                    return mount.source().known().map(name::equals).orElse(hasSource);
+                });
     }
 }

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the variables of the shipped modules, of a topology, and of the modules that it calls. */
+/**
+ * Provides the entries of {@code skep explain} for modules and variables: the shipped modules, the modules that the
+ * topology calls, and the topology's own variables.
+ */
 final class ModuleReference {
     static final String SHIPPED = "skep/";
 
@@ -60,24 +63,36 @@ final class ModuleReference {
         this.reader = new DocumentReader(TopologyShapes.of(types), ignored);
     }
 
-    Stream<ReferenceEntry> entries() {
+    List<ReferenceEntry> entries() {
         List<SourceFile> root = files.readIfPresent(directory);
+        List<ModuleEntry> modules = new ArrayList<>();
+        for (String name : ShippedModules.names()) {
+            modules.add(module(SHIPPED + name, SHIPPED + name, ShippedModules.PREFIX + name));
+        }
+        modules.addAll(calledModules(root));
+
+        List<ReferenceEntry> entries = new ArrayList<>();
+        for (ModuleEntry module : modules) {
+            entries.add(module);
+            entries.addAll(module.variables());
+        }
+        entries.addAll(variables("var", root));
+        return entries;
+    }
+
+    /** Leaves out a shipped module that is called by its own name, because it has an entry already. */
+    private List<ModuleEntry> calledModules(List<SourceFile> root) {
         ModuleSources sources = ModuleSources.pinned(
                 new ReferencedFiles(directory, Map.of(), Map.of(), new ArrayList<>()),
                 new ModuleCache(directory)::isIntact);
-        Stream<ModuleEntry> shipped = ShippedModules.names().stream()
-                .map(name -> module(SHIPPED + name, SHIPPED + name, ShippedModules.PREFIX + name));
-        Stream<ModuleEntry> called = blocks(root, "module")
-                .flatMap(call -> sources
-                        .directory(call.block(), "", _ -> {})
-                        .filter(path -> !path.equals(ShippedModules.PREFIX + call.name()))
-                        .map(path -> module(
-                                "module." + call.name(), call.string("source").orElse(path), path))
-                        .stream());
-        return Stream.concat(
-                Stream.concat(shipped, called)
-                        .flatMap(module -> Stream.concat(Stream.of(module), module.variables().stream())),
-                variables("var", root).stream());
+        List<ModuleEntry> modules = new ArrayList<>();
+        for (NamedBlock call : blocks(root, "module").toList()) {
+            sources.directory(call.block(), "", _ -> {})
+                    .filter(path -> !path.equals(ShippedModules.PREFIX + call.name()))
+                    .ifPresent(path -> modules.add(module(
+                            "module." + call.name(), call.string("source").orElse(path), path)));
+        }
+        return modules;
     }
 
     private ModuleEntry module(String path, String source, String moduleDirectory) {

@@ -7,7 +7,10 @@ import io.skep.plans.warning.WarningType;
 import java.util.List;
 import java.util.Optional;
 
-/** Something that a topology can name. */
+/**
+ * Something that {@code skep explain} can describe: a block, an attribute, a module, a variable, a function or a
+ * warning.
+ */
 public sealed interface ReferenceEntry {
     /** Returns the full name, such as {@code service.update.delay} or {@code skep/caddy.sites}. */
     String path();

@@ -13,6 +13,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.NameSuggester;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,21 +23,30 @@ import java.util.stream.Stream;
  * nothing and loads no provider.
  */
 public final class TopologyReference {
-    private final List<ReferenceEntry> entries;
+    private final List<ReferenceEntry> entries = new ArrayList<>();
 
-    /** @param directory where the topology is, if there is one */
+    /**
+     * Builds the index.
+     *
+     * @param directory where the topology is, if there is one
+     */
     public TopologyReference(List<BlockType> types, List<BackendType> backends, Path directory) {
+        types.forEach(type -> addBlock(type.name(), "", type.schema(), /* isOfResource= */ true));
+        LanguageBlocks.all(backends)
+                .forEach(block ->
+                        addBlock(block.path(), block.description(), block.schema(), /* isOfResource= */ false));
+        LanguageBlocks.META_ARGUMENTS.forEach(
+                argument -> entries.add(new AttributeEntry(argument.name(), argument, /* isOfResource= */ false)));
+        entries.addAll(new ModuleReference(types, directory).entries());
+        WarningCatalog.all().forEach(warning -> entries.add(new WarningEntry(warning)));
+
         Functions functions = Functions.in(directory);
-        this.entries = Stream.of(
-                        types.stream().flatMap(type -> block(type.name(), "", type.schema(), true)),
-                        language(backends),
-                        new ModuleReference(types, directory).entries(),
-                        WarningCatalog.all().stream().map(WarningEntry::new),
-                        functions.names().stream()
-                                .flatMap(name -> functions.find(name).stream())
-                                .map(function -> new FunctionEntry(function.name() + "()", function.signature())))
-                .<ReferenceEntry>flatMap(part -> part)
-                .toList();
+        for (String name : functions.names()) {
+            functions
+                    .find(name)
+                    .ifPresent(
+                            function -> entries.add(new FunctionEntry(function.name() + "()", function.signature())));
+        }
     }
 
     /** Returns the entry with this full name. */
@@ -64,7 +74,7 @@ public final class TopologyReference {
                 .toList();
     }
 
-    /** Returns the name that was probably meant by one that nothing has. */
+    /** Returns the most similar name, as a suggestion for a name that was not found. */
     public Optional<String> closest(String name) {
         List<String> names = entries.stream()
                 .map(ReferenceEntry::path)
@@ -75,37 +85,22 @@ public final class TopologyReference {
         return NameSuggester.closest(name, names);
     }
 
-    private static Stream<ReferenceEntry> language(List<BackendType> backends) {
-        Stream<ReferenceEntry> blocks = LanguageBlocks.all(backends).stream()
-                .flatMap(block -> block(block.path(), block.description(), block.schema(), false));
-        return Stream.concat(
-                blocks,
-                LanguageBlocks.META_ARGUMENTS.stream()
-                        .map(argument -> new AttributeEntry(argument.name(), argument, false)));
+    private void addBlock(String path, String description, Schema schema, boolean isOfResource) {
+        entries.add(new BlockEntry(path, description, schema));
+        schema.attributes()
+                .forEach(attribute ->
+                        entries.add(new AttributeEntry(path + "." + attribute.name(), attribute, isOfResource)));
+        schema.blocks().forEach(nested -> addNestedBlock(path + "." + nested.name(), nested, isOfResource));
     }
 
-    private static Stream<ReferenceEntry> block(String path, String description, Schema schema, boolean isOfResource) {
-        return Stream.of(
-                        Stream.of(new BlockEntry(path, description, schema)),
-                        schema.attributes().stream()
-                                .map(attribute ->
-                                        new AttributeEntry(path + "." + attribute.name(), attribute, isOfResource)),
-                        schema.blocks().stream()
-                                .flatMap(nested -> nested(path + "." + nested.name(), nested, isOfResource)))
-                .flatMap(part -> part);
-    }
-
-    private static Stream<ReferenceEntry> nested(String path, Nested nested, boolean isOfResource) {
+    private void addNestedBlock(String path, Nested nested, boolean isOfResource) {
         if (nested.labelled().isEmpty()) {
-            return block(path, "", nested.schema(), isOfResource);
+            addBlock(path, "", nested.schema(), isOfResource);
+            return;
         }
-        return Stream.concat(
-                Stream.of(new LabelsEntry(path, nested)),
-                nested.labelled().names().stream()
-                        .flatMap(label -> block(
-                                path + "." + label,
-                                "",
-                                nested.labelled().schemas().apply(label),
-                                isOfResource)));
+        entries.add(new LabelsEntry(path, nested));
+        for (String label : nested.labelled().names()) {
+            addBlock(path + "." + label, "", nested.labelled().schemas().apply(label), isOfResource);
+        }
     }
 }

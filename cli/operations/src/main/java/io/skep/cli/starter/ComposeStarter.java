@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes a topology for a Compose project, or adds the project to one. Overwrites no file, and contacts no host. */
+/**
+ * Implements {@code skep init -compose}. It writes a new topology that deploys a Compose project, or adds the project
+ * to an existing topology. It overwrites no file, and contacts no host.
+ */
 public record ComposeStarter(Path directory, Map<String, String> environment) {
 
     /**
@@ -146,17 +149,24 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
                 + StarterTopology.list(ports) + " }";
     }
 
+    /** Tells the user to bring the files that a service mounts to the host where the service will run. */
     private static List<String> copyTasks(StarterTopology topology) {
         List<String> tasks = new ArrayList<>();
-        topology.placement()
-                .forEach((group, host) -> group.paths().stream()
-                        .filter(path -> !path.startsEmpty())
-                        .forEach(path -> tasks.add(path.localData()
-                                        .map(local ->
-                                                "Stop what writes to " + local + ", and copy it with its owners to ")
-                                        .orElse("Provide ")
-                                + path.path() + " on " + host.label() + ". Its service cannot start without it.")));
+        topology.placement().forEach((group, host) -> {
+            for (HostPath path : group.paths()) {
+                if (!path.startsEmpty()) {
+                    tasks.add(copyTask(path, host));
+                }
+            }
+        });
         return tasks;
+    }
+
+    private static String copyTask(HostPath path, StarterHost host) {
+        String action = path.localData()
+                .map(local -> "Stop what writes to " + local + ", and copy it with its owners to ")
+                .orElse("Provide ");
+        return action + path.path() + " on " + host.label() + ". Its service cannot start without it.";
     }
 
     private static List<String> dnsTasks(AdaptedStack stack, String address) {

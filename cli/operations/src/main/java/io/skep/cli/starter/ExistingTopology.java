@@ -8,6 +8,7 @@ import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +17,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The blocks of a topology to which an application is added. They are read as written, so no variable or credential is needed. */
+/**
+ * The topology to which {@code skep init -compose} adds an application. Its files are parsed but not evaluated, so no
+ * variable or credential is needed.
+ */
 final class ExistingTopology {
-    /** Stands for a host that the user must choose, because no block declares exactly one. */
+    /** The placeholder for a host that the user must fill in. It is used if no manager has a block of its own. */
     static final String UNKNOWN_HOST = "NAME";
 
     private final List<Document> documents;
@@ -51,9 +55,12 @@ final class ExistingTopology {
         for (Block host : blocks("host")) {
             boolean isSingle = Stream.of("for_each", "count")
                     .allMatch(name -> host.body().attribute(name).isEmpty());
-            for (Block swarm : isSingle ? host.body().blocks("swarm") : List.<Block>of()) {
-                hosts.add(
-                        StarterHost.declared(label(host), written(swarm, "role").equals("\"manager\"")));
+            if (!isSingle) {
+                continue;
+            }
+            for (Block swarm : host.body().blocks("swarm")) {
+                boolean isManager = written(swarm, "role").equals("\"manager\"");
+                hosts.add(StarterHost.declared(label(host), isManager));
             }
         }
         if (hosts.stream().noneMatch(StarterHost::isManager)) {
@@ -86,13 +93,18 @@ final class ExistingTopology {
 
     /** Returns the source text of an attribute's expression, or an empty string if the block lacks it. */
     private String written(Block block, String attribute) {
-        return block.body().attribute(attribute).stream()
-                .map(found -> found.expression().range())
-                .flatMap(range -> documents.stream()
-                        .map(Document::source)
-                        .filter(source -> source.name().equals(range.file()))
-                        .map(source -> source.text()
-                                .substring(range.start().offset(), range.end().offset())))
+        return block.body()
+                .attribute(attribute)
+                .map(found -> textAt(found.expression().range()))
+                .orElse("");
+    }
+
+    private String textAt(SourceRange range) {
+        return documents.stream()
+                .map(Document::source)
+                .filter(source -> source.name().equals(range.file()))
+                .map(source -> source.text()
+                        .substring(range.start().offset(), range.end().offset()))
                 .findFirst()
                 .orElse("");
     }

@@ -22,16 +22,14 @@ enum StarterDriver {
     }
 
     static StarterDriver named(String name) {
-        return Stream.of(values())
-                .filter(driver -> driver.label().equals(name))
-                .findFirst()
-                .orElseThrow(
-                        () -> new UserError(
-                                "init cannot write hosts for the driver \"" + name + "\". Choose one of "
-                                        + Stream.of(values())
-                                                .map(StarterDriver::label)
-                                                .collect(Collectors.joining(", "))
-                                        + ", and then edit the driver blocks. For existing servers, give their addresses instead."));
+        for (StarterDriver driver : values()) {
+            if (driver.label().equals(name)) {
+                return driver;
+            }
+        }
+        String choices = Stream.of(values()).map(StarterDriver::label).collect(Collectors.joining(", "));
+        throw new UserError("init cannot write hosts for the driver \"" + name + "\". Choose one of " + choices
+                + ", and then edit the driver blocks. For existing servers, give their addresses instead.");
     }
 
     String label() {

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A host of a first topology: an existing machine, or one that a driver creates. */
+/**
+ * A host for which {@code skep init -compose} writes a block: an existing machine, or one that a driver will create.
+ */
 public final class StarterHost {
     private final String label;
     private final boolean isManager;
@@ -29,9 +31,8 @@ public final class StarterHost {
         List<StarterHost> hosts = new ArrayList<>();
         Map<String, String> labels = new TreeMap<>();
         for (InventoryHost machine : machines) {
-            String name = machine.name().matches("[\\d.]+|.*:.*")
-                    ? numbered(hosts.size())
-                    : machine.name().replaceFirst("\\..*", "");
+            boolean isIpAddress = machine.name().matches("[\\d.]+|.*:.*");
+            String name = isIpAddress ? numbered(hosts.size()) : machine.name().replaceFirst("\\..*", "");
             String label = HostBlockLabels.unique(name, labels);
             labels.put(label, machine.address());
             hosts.add(new StarterHost(label, managers.contains(machine), Optional.of(machine), Optional.empty()));

@@ -33,7 +33,7 @@ final class StarterTopology {
             List<StarterHost> eligible = hosts.stream()
                     .filter(host -> host.isManager() || !group.needsManager())
                     .toList();
-            // Data goes to each host in turn, and last to that of the proxy.
+            // Spread the data round-robin. Start at the second host, because the first runs the proxy.
             placement.put(group, eligible.get((placement.size() + 1) % eligible.size()));
         }
     }
@@ -155,22 +155,22 @@ final class StarterTopology {
                 """.formatted(hosts.getFirst().label(), sites);
     }
 
+    /** Returns the {@code volume} and {@code directory} blocks, with labels that the topology does not use yet. */
     private List<String> data(Set<String> usedLabels) {
         List<String> volumes = new ArrayList<>();
         List<String> directories = new ArrayList<>();
         Map<String, String> labels = new TreeMap<>();
         usedLabels.forEach(label -> labels.put(label, label));
         placement.forEach((group, host) -> {
-            group.volumes()
-                    .forEach(key -> volumes.add(volume(
-                            label(usedLabels.contains(key) ? stack.name() + "-" + key : key, labels), key, host)));
-            group.paths().stream()
-                    .filter(HostPath::startsEmpty)
-                    .forEach(path -> directories.add("directory \"%s\" {\npath = %s\nhosts = [\"host.%s\"]\n}\n"
-                            .formatted(
-                                    label(path.path().substring(1), labels),
-                                    HclLiterals.string(path.path()),
-                                    host.label())));
+            for (String key : group.volumes()) {
+                String name = usedLabels.contains(key) ? stack.name() + "-" + key : key;
+                volumes.add(volume(label(name, labels), key, host));
+            }
+            for (HostPath path : group.paths()) {
+                if (path.startsEmpty()) {
+                    directories.add(directory(label(path.path().substring(1), labels), path, host));
+                }
+            }
         });
         if (!volumes.isEmpty()) {
             volumes.set(
@@ -186,6 +186,11 @@ final class StarterTopology {
         String label = HostBlockLabels.unique(name.replaceFirst("^(?![A-Za-z])", "data-"), taken);
         taken.put(label, name);
         return label;
+    }
+
+    private static String directory(String label, HostPath path, StarterHost host) {
+        return "directory \"%s\" {\npath = %s\nhosts = [\"host.%s\"]\n}\n"
+                .formatted(label, HclLiterals.string(path.path()), host.label());
     }
 
     private String volume(String label, String key, StarterHost host) {

@@ -8,10 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The width of messages.
+ * How wide the output may be, and whether to wrap it.
  *
  * @param columns the length that a line should not exceed
- * @param wrapsProse whether all prose is wrapped. In a pipe only diagnostics are, so that a script finds a message on one line.
+ * @param wrapsProse whether every message is wrapped. In a pipe, only diagnostics are wrapped, so that a script finds a
+ *     message on one line.
  */
 public record TextWidth(int columns, boolean wrapsProse) {
 
@@ -56,6 +57,7 @@ public record TextWidth(int columns, boolean wrapsProse) {
         }
         String text = line.stripLeading();
         String indentation = line.substring(0, line.length() - text.length());
+        // A command after "run:" gets a line of its own and is never wrapped, so that it can be copied.
         Matcher command = Pattern.compile("(?<=\\b[Rr]un:) ").matcher(text);
         int endOfProse = command.find() ? command.start() : text.length();
         List<String> lines = new ArrayList<>(DiagnosticRenderer.wrap(

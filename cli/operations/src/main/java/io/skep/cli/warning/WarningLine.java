@@ -2,7 +2,10 @@ package io.skep.cli.warning;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 
-/** The form of a warning for commands that have no reporter, most of which print data on standard output. */
+/**
+ * Formats a warning as one line. It serves the commands that have no reporter, most of which print data on standard
+ * output.
+ */
 public final class WarningLine {
     private WarningLine() {}
 

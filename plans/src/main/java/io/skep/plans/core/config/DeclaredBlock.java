@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * A block that exists, whichever instances it has now. It tells which block a stored resource came from after {@code count} or
- * {@code for_each} has dropped its instance.
+ * A block of the topology, independent of the instances that it has now. After {@code count} or {@code for_each} has
+ * dropped an instance, the planner still finds its block here, and so can apply the block's {@code prevent_destroy}.
  *
  * @param address one instance of the block. Where a key is missing, at any level, it stands for every instance.
  * @param name the value of its {@code name} attribute, if its resources are named after that. {@code *} matches any text.

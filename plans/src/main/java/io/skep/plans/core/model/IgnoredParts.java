@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the topology ignores in the resources whose steps leave fields alone. A refresh leaves it in its cache, so that a type
- * need not read what belongs to others. The plan stores it, because the apply must read the same.
+ * The fields that {@code ignore_changes} lists, for the resource types whose steps leave such fields alone. A type need
+ * not read an ignored field, so the refresh is told of them. The plan stores them, because the apply must repeat the
+ * same refresh.
  *
  * @param fields the ignored fields, such as {@code mode} or {@code values.KEY}, of each such resource that the topology declares
  * @param removed those in the state that the topology no longer declares, or all of them in a destroy

@@ -30,8 +30,10 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,22 +140,7 @@ public final class Planner {
         if (evaluation.stream().noneMatch(Diagnostic::isError)) {
             diagnostics.addAll(topologyProblems);
         }
-        filter(changePlanner.diagnostics(), selected).values().stream()
-                .distinct()
-                .forEach(diagnostics::add);
-        Provisioners.check(
-                        topology.directives(),
-                        filter(changePlanner.changes(), selected).values())
-                .forEach(diagnostics::add);
-        filter(changePlanner.changes(), selected).values().stream()
-                .filter(Change::builds)
-                .flatMap(change -> Optional.ofNullable(topology.resources().get(change.address()))
-                        .flatMap(resource -> UnsetVariables.check(resource, inputs.storedSpec(change.address())))
-                        .stream())
-                .forEach(diagnostics::add);
-        new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs)
-                .check(selected)
-                .forEach(diagnostics::add);
+        checkChanges(topology, inputs, owners, changePlanner, selected).forEach(diagnostics::add);
         selected.stream()
                 .flatMap(address -> decisions.diagnostics(address).stream())
                 .forEach(diagnostics::add);
@@ -192,6 +179,30 @@ public final class Planner {
                 state.outputs(),
                 topology,
                 changePlanner::resolveKnown);
+    }
+
+    /** Returns the problems of the selected changes, which can be found before there are steps. */
+    private static List<Diagnostic> checkChanges(
+            Topology topology,
+            PlanInputs inputs,
+            BlockOwners owners,
+            ChangePlanner changePlanner,
+            SortedSet<Address> selected) {
+        List<Diagnostic> problems = new ArrayList<>(new LinkedHashSet<>(
+                filter(changePlanner.diagnostics(), selected).values()));
+        Collection<Change> changes = filter(changePlanner.changes(), selected).values();
+        problems.addAll(Provisioners.check(topology.directives(), changes));
+        for (Change change : changes) {
+            Resource declared = topology.resources().get(change.address());
+            if (change.builds() && declared != null) {
+                UnsetVariables.check(declared, inputs.storedSpec(change.address()))
+                        .ifPresent(problems::add);
+            }
+        }
+        PreventDestroy preventDestroy =
+                new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs);
+        problems.addAll(preventDestroy.check(selected));
+        return problems;
     }
 
     private Optional<Plan> buildPlan(
@@ -233,6 +244,7 @@ public final class Planner {
                 changePlanner::resolveKnown,
                 diagnostics,
                 failedConditions);
+        // Forecasts are what the plan stores about its consequences, such as the services that will restart.
         PlanMetadata metadata = new PlanMetadata(
                 options.mode(),
                 !options.refresh(),

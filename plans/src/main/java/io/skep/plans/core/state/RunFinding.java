@@ -5,7 +5,8 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
- * One thing that an apply found when it read back what it had touched. The history stores it, so it never holds a value.
+ * One thing that really happened during an apply, such as "container db on alpha restarted". The apply finds it by
+ * reading the cluster before and after its steps. The history stores findings, so they never hold an attribute's value.
  *
  * @param name the name of the container, volume or service in Docker, the name of the host, or a resource's address
  * @param hosts the names of the hosts on which it happened

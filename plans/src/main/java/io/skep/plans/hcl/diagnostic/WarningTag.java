@@ -3,7 +3,7 @@ package io.skep.plans.hcl.diagnostic;
 import java.util.List;
 
 /**
- * What a warning says about itself, apart from its text.
+ * The metadata of a warning: its ID, its risk, and the resources that it is about.
  *
  * @param id the stable name of this kind of warning, by which users look it up and accept it
  * @param resources the addresses of the resources that this occurrence is about. The block of any of them can accept it.

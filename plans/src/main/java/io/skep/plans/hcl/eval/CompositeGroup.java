@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group whose members declare several resources each, such as {@code stack}. What a reference yields and depends on is
- * decided by its whole path, and not only by the key after the member.
+ * A name in expressions whose members each declare several resources, such as {@code stack}. The whole path of a
+ * reference decides its value and its dependencies: {@code stack.shop.services.web} depends on that one service, and
+ * not on all of {@code stack.shop}.
  */
 public interface CompositeGroup extends Root.Group {
 

@@ -4,10 +4,11 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.NameSuggester;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says what to write in place of a name that is not in scope. */
 final class NameHints {
@@ -25,10 +26,8 @@ final class NameHints {
 
     static String forUnknown(String name, Scope scope) {
         return asMember(name, scope)
-                .or(() -> Optional.ofNullable(OTHER_SPELLINGS.get(name))
-                        .filter(root -> scope.find(root).isPresent())
-                        .map(root -> "Did you mean \"" + root + "\"?"))
-                .or(() -> withoutBinding(name))
+                .or(() -> asOtherSpelling(name, scope))
+                .or(() -> asKeyword(name))
                 .or(() -> NameSuggester.hint(name, scope.names()))
                 .orElseGet(() -> asTextOrVariable(name, scope));
     }
@@ -52,19 +51,28 @@ final class NameHints {
                 : Optional.empty();
     }
 
-    /** Finds {@code var.tag} for {@code tag} or {@code TAG}, and {@code host.alpha} for {@code alpha}. */
+    /** Suggests {@code var.tag} for {@code tag} or {@code TAG}, and {@code host.alpha} for {@code alpha}. */
     private static Optional<String> asMember(String name, Scope scope) {
-        return scope.names().reversed().stream()
-                .flatMap(root -> scope.find(root).orElseThrow() instanceof Root.Group group && group.hasNamedMembers()
-                        ? group.members().stream()
-                                .filter(name::equalsIgnoreCase)
-                                .map(member -> root + "." + member)
-                        : Stream.<String>empty())
-                .reduce((left, right) -> left + " or " + right)
-                .map(references -> "Did you mean " + references + "?");
+        List<String> references = new ArrayList<>();
+        for (String root : scope.names().reversed()) {
+            if (scope.find(root).orElseThrow() instanceof Root.Group group && group.hasNamedMembers()) {
+                group.members().stream()
+                        .filter(name::equalsIgnoreCase)
+                        .forEach(member -> references.add(root + "." + member));
+            }
+        }
+        return references.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Did you mean " + String.join(" or ", references) + "?");
     }
 
-    private static Optional<String> withoutBinding(String name) {
+    private static Optional<String> asOtherSpelling(String name, Scope scope) {
+        return Optional.ofNullable(OTHER_SPELLINGS.get(name))
+                .filter(root -> scope.find(root).isPresent())
+                .map(root -> "Did you mean \"" + root + "\"?");
+    }
+
+    private static Optional<String> asKeyword(String name) {
         return switch (name) {
             case "each", "item" -> Optional.of("A block that has for_each can read each.key and each.value.");
             case "count" -> Optional.of("Only a block that has count can read count.index.");

@@ -63,6 +63,7 @@ public final class HclLiterals {
                 .collect(Collectors.joining("", "\"", "\""));
     }
 
+    /** Escapes the literal text between two interpolations, without the surrounding quotes. */
     private static String betweenSequences(String text) {
         String quoted = ValuePrinter.quote(text);
         // Before an interpolation, a dollar sign would escape it.

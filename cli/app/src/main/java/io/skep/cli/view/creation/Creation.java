@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * One entry of the short view: a new resource or module, or like resources on several hosts.
+ * One entry in the short view of a plan: a new resource, a new module, or a group of similar resources such as three
+ * workers.
  *
- * @param plural what several such resources are called
+ * @param plural what the resources of a group are called, such as "hosts"
  * @param values the values that all of them have, in the order to show them
- * @param valuesByHost the values that differ, each as a map by host
+ * @param valuesByHost the values that differ within a group, each as a map by host
  */
 public record Creation(
         List<Address> addresses,
@@ -22,7 +23,7 @@ public record Creation(
         SequencedMap<String, Value> values,
         SequencedMap<String, Value> valuesByHost) {
 
-    /** What says most about a resource stands first. */
+    /** The attributes that best identify a resource, which are shown first. */
     private static final List<String> LEADING = List.of("source", "name", "image", "driver", "settings", "host");
 
     static Creation of(Address address, List<String> notes, Entries values) {

@@ -15,13 +15,19 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * What a plan creates, by the blocks that the user wrote. Only creations are ever folded, so no other change can get lost here.
+ * The short view of what a plan creates. It shows the blocks as the user wrote them, instead of every resource with
+ * every default. For example, a host with its engine, node and firewall is one entry.
+ *
+ * <p>Only creations are shortened like this, so the view cannot hide a change to something that exists.
  *
  * @param derived the number of resources that are left out, because skep derives them or a shipped module declares them
  */
 public record Creations(List<Creation> shown, int derived) {
 
-    /** For a kind, the kinds that its block declares in nested blocks, with the names of those blocks. */
+    /**
+     * The resources that come from nested blocks: for the kind of the outer block, the nested block's name by its
+     * resource kind.
+     */
     private static final Map<String, Map<String, String>> PARTS = Map.of(
             Kinds.HOST, Map.of(Kinds.ENGINE, "engine", Kinds.NODE, "swarm", Kinds.FIREWALL, "firewall"),
             Kinds.VOLUME, Map.of(Kinds.BACKUP, "backup"));
@@ -32,7 +38,10 @@ public record Creations(List<Creation> shown, int derived) {
                 && !Kinds.isFromProvider(change.address().kind());
     }
 
-    /** Returns whether a creation goes on with something that exists. That is no news of a server that is only adopted. */
+    /**
+     * Returns whether the plan finishes a resource that already exists in part. That is not worth a note for a generic
+     * host, which always exists before skep uses it.
+     */
     public static boolean isHalfMade(Change.Create create) {
         return create.resumed()
                 && !(create.address().is(Kinds.HOST)
@@ -48,8 +57,9 @@ public record Creations(List<Creation> shown, int derived) {
         List<Creation> modules = NewModules.take(plan, remaining);
         WrittenValues written = new WrittenValues(types);
         Predicate<Change.Create> isDerived = create -> DerivedResources.includes(create, written);
-        // A plan that does nothing else must still say what it does.
-        if (!modules.isEmpty() || !remaining.values().stream().allMatch(isDerived)) {
+        // Derived resources are hidden, unless the plan would then show nothing at all.
+        boolean onlyDerived = modules.isEmpty() && remaining.values().stream().allMatch(isDerived);
+        if (!onlyDerived) {
             remaining.values().removeIf(isDerived);
         }
         int derived = all - remaining.size();

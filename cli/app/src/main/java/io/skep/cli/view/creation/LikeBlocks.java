@@ -17,10 +17,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Shows like hosts once, and likewise what one block puts on several hosts. A value that differs is shown for each. */
+/**
+ * Merges similar new blocks into one entry of the short view. Three workers with the same driver become "3 hosts", and
+ * so does a setting that one block puts on each of them. The common values are shown once, and a value that differs is
+ * shown for each host.
+ */
 final class LikeBlocks {
 
-    /** Blocks are alike if these are equal. */
+    /**
+     * The key by which blocks are grouped. The family is the block's address, or one common address for all hosts
+     * without a key.
+     */
     private record Likeness(Address family, List<String> notes, Value driver, Value role) {}
 
     private LikeBlocks() {}

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Shows a shipped module by its inputs, if all of it is new. What is added to an existing module is shown on its own. */
+/**
+ * Shortens a new module that ships with skep, such as {@code skep/caddy}, to its inputs. This applies only if the plan
+ * creates all of the module's resources. A resource that is added to an existing module is shown on its own.
+ */
 final class NewModules {
 
     private NewModules() {}

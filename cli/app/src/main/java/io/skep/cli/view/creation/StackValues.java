@@ -12,7 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Brings the resources of a stack close to its Compose file: without the stack's labels, and in Compose's short syntaxes. */
+/**
+ * Shows a stack's new resources as the user knows them from the Compose file. It drops the labels that every stack
+ * gets, and uses Compose's short syntax, such as {@code "8080:80"} for a port and {@code "data:/var/lib/db"} for a
+ * mount.
+ */
 final class StackValues {
     private static final String LABELS = "labels";
     private static final String NETWORK = "network";
@@ -21,7 +25,7 @@ final class StackValues {
 
     private StackValues() {}
 
-    /** Returns whether this is the network that a stack gets without asking, and its file says nothing about it. */
+    /** Returns whether this is a stack's implicit default network, with no settings of its own. */
     static boolean isPlainDefaultNetwork(Change.Create create, Entries written) {
         return written.entries().isEmpty()
                 && stackOf(create.after())

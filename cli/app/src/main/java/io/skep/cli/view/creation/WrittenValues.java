@@ -22,10 +22,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Takes the defaults, and what skep adds, out of the values of a new resource. A value that it does not know stays. */
+/**
+ * Reduces the values of a new resource to those that the user wrote, by removing the defaults and the values that skep
+ * adds. A value that this class does not recognize is kept.
+ */
 record WrittenValues(ResourceTypes types) {
 
-    /** The attributes that no block has, by kind. */
+    /** The attributes that skep adds and that no block can set, by kind. */
     private static final Map<String, Set<String>> DERIVED = Map.of(
             Kinds.HOST, Set.of("host_key_replaced"),
             Kinds.ENGINE, Set.of("running", "restarts_for"),
@@ -71,22 +74,22 @@ record WrittenValues(ResourceTypes types) {
             Optional<Nested> block = schema.block(name);
             Value byDefault =
                     schema.attribute(name).map(Attribute::defaultValue).orElse(Value.NOTHING);
+            boolean isDefault = value.equals(byDefault) || (isEmpty(value) && isEmpty(byDefault));
             if (block.isPresent() && value instanceof Entries fields) {
                 // A block counts even if it is empty, as "tls {}" does.
                 written.put(name, withoutDefaults(fields, block.get().schema()));
             } else if (block.isPresent() && !isEmpty(value)) {
-                written.put(
-                        name,
-                        OpaqueValues.mapElements(
-                                value,
-                                item -> item instanceof Entries fields
-                                        ? withoutDefaults(fields, block.get().schema())
-                                        : item));
-            } else if (!value.equals(byDefault) && !(isEmpty(value) && isEmpty(byDefault))) {
+                written.put(name, eachWithoutDefaults(value, block.get().schema()));
+            } else if (!isDefault) {
                 written.put(name, isSize(schema, name) ? withUnit(value) : value);
             }
         });
         return new Entries(written);
+    }
+
+    private static Value eachWithoutDefaults(Value repeatedBlocks, Schema schema) {
+        return OpaqueValues.mapElements(
+                repeatedBlocks, item -> item instanceof Entries fields ? withoutDefaults(fields, schema) : item);
     }
 
     private static boolean isSize(Schema schema, String name) {
@@ -112,7 +115,10 @@ record WrittenValues(ResourceTypes types) {
                 || (value instanceof Value.Unique(var members) && members.isEmpty());
     }
 
-    /** The driver's block holds both the settings and the access. */
+    /**
+     * Merges a host's {@code settings} and {@code access}, because the user writes both in the driver block. Drops a
+     * name that repeats the address.
+     */
     private static Entries ofHost(Address address, Entries values) {
         Value name = values.get("name");
         boolean repeatsAddress =
@@ -167,7 +173,10 @@ record WrittenValues(ResourceTypes types) {
         return node.with("labels", isEmpty(written) ? Value.NOTHING : written);
     }
 
-    /** skep keeps a service on the host of its declared volume, which the volume shows. */
+    /**
+     * Removes the constraints that skep adds to keep a service on the host of its volume. The volume's own entry shows
+     * that host.
+     */
     private static Entries withoutVolumeConstraints(Entries service) {
         if (!(service.get("constraints") instanceof Value.Items
                 || service.get("constraints") instanceof Value.Unique)) {

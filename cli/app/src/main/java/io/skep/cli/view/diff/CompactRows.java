@@ -10,7 +10,15 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/** Builds the rows for new values in few lines: a value that fits takes one, and no bracket has a line of its own. */
+/**
+ * Lays out the values of a new resource in as few lines as possible. A value that fits takes one line. A longer one is
+ * wrapped, with no bracket on a line of its own:
+ *
+ * <pre>{@code
+ * + update = { delay = "10s", parallelism = 2,
+ *              failure_action = "rollback" }
+ * }</pre>
+ */
 public final class CompactRows {
     private static final String NESTED_INDENT = "  ";
 
@@ -27,68 +35,69 @@ public final class CompactRows {
     /**
      * Returns a row for each value. A map that does not fit has a line for each entry, except for short ones.
      *
-     * @param room the columns that a name and its value may take
+     * @param columns the columns that a name and its value may take
      */
-    public static List<DiffRow> of(SequencedMap<String, Value> values, int room) {
-        return new CompactRows(SHORT_ENTRY).rows(values, room);
+    public static List<DiffRow> of(SequencedMap<String, Value> values, int columns) {
+        return new CompactRows(SHORT_ENTRY).rows(values, columns);
     }
 
     /** Returns rows like {@link #of}, but with as many entries of a map on each line as fit. */
-    public static List<DiffRow> packed(SequencedMap<String, Value> values, int room) {
-        return new CompactRows(room).rows(values, room);
+    public static List<DiffRow> packed(SequencedMap<String, Value> values, int columns) {
+        return new CompactRows(columns).rows(values, columns);
     }
 
-    private List<DiffRow> rows(SequencedMap<String, Value> values, int room) {
+    private List<DiffRow> rows(SequencedMap<String, Value> values, int columns) {
         int nameWidth = values.keySet().stream().mapToInt(String::length).max().orElse(0);
         List<DiffRow> rows = new ArrayList<>();
         values.forEach((name, value) -> rows.add(
                 isScalar(value) || hasSeveralLines(value)
                         ? DiffRows.ofValue("+", name, value, false)
-                        : new DiffRow.Leaf("+", name, layOut(value, room - nameWidth - " = ".length()), false)));
+                        : new DiffRow.Leaf("+", name, layOut(value, columns - nameWidth - " = ".length()), false)));
         return rows;
     }
 
-    private String layOut(Value value, int room) {
+    private String layOut(Value value, int columns) {
         String oneLine = oneLine(value);
-        if (oneLine.length() <= room || isScalar(value) || ValueLayout.isEmpty(value)) {
+        if (oneLine.length() <= columns || isScalar(value) || ValueLayout.isEmpty(value)) {
             return oneLine;
         } else if (value instanceof Entries(var entries)) {
             List<String> parts = entries.entrySet().stream()
-                    .map(entry -> layOutEntry(entry, room - "{  }".length()))
+                    .map(entry -> layOutEntry(entry, columns - "{  }".length()))
                     .toList();
-            return enclose("{ ", pack(parts, longestPacked, room - "{  }".length()), " }");
+            return enclose("{ ", pack(parts, longestPacked, columns - "{  }".length()), " }");
         }
         List<Value> elements = ValueLayout.elements(value);
         List<String> parts = elements.stream()
-                .map(element -> layOut(element, room - "[]".length()))
+                .map(element -> layOut(element, columns - "[]".length()))
                 .toList();
         boolean areScalars = elements.stream().allMatch(CompactRows::isScalar);
-        return enclose("[", areScalars ? pack(parts, room, room - "[]".length()) : parts, "]");
+        return enclose("[", areScalars ? pack(parts, columns, columns - "[]".length()) : parts, "]");
     }
 
     /** A list or map that does not fit beside its key starts below it, if it takes fewer lines or only fits there. */
-    private String layOutEntry(Map.Entry<String, Value> entry, int room) {
+    private String layOutEntry(Map.Entry<String, Value> entry, int columns) {
         String key = ValuePrinter.printKey(entry.getKey()) + " =";
-        String beside = hang(key + " ", layOut(entry.getValue(), room - key.length() - 1));
-        if (beside.length() <= room || isScalar(entry.getValue())) {
+        String beside = hang(key + " ", layOut(entry.getValue(), columns - key.length() - 1));
+        if (beside.length() <= columns || isScalar(entry.getValue())) {
             return beside;
         }
-        String below = key + "\n" + hang(NESTED_INDENT, layOut(entry.getValue(), room - NESTED_INDENT.length()));
+        String below = key + "\n" + hang(NESTED_INDENT, layOut(entry.getValue(), columns - NESTED_INDENT.length()));
         boolean isBetterBelow =
-                fits(beside, room) ? below.lines().count() < beside.lines().count() : fits(below, room);
+                fits(beside, columns) ? below.lines().count() < beside.lines().count() : fits(below, columns);
         return isBetterBelow ? below : beside;
     }
 
-    private static boolean fits(String text, int room) {
-        return text.lines().allMatch(line -> line.length() <= room);
+    private static boolean fits(String text, int columns) {
+        return text.lines().allMatch(line -> line.length() <= columns);
     }
 
-    private static List<String> pack(List<String> parts, int longest, int room) {
+    /** Joins neighboring parts on one line, if each is no longer than {@code longest} and the line fits. */
+    private static List<String> pack(List<String> parts, int longest, int columns) {
         List<String> lines = new ArrayList<>();
         boolean isLineShared = false;
         for (String part : parts) {
             boolean mayShare = part.length() <= longest && !part.contains("\n");
-            if (isLineShared && mayShare && (lines.getLast() + ", " + part).length() <= room) {
+            if (isLineShared && mayShare && (lines.getLast() + ", " + part).length() <= columns) {
                 lines.add(lines.removeLast() + ", " + part);
             } else {
                 lines.add(part);
@@ -102,6 +111,7 @@ public final class CompactRows {
         return hang(open, String.join(",\n", lines)) + close;
     }
 
+    /** Puts a prefix before a text, and indents the text's further lines to match. */
     private static String hang(String start, String text) {
         return start + text.replace("\n", "\n" + " ".repeat(start.length()));
     }

@@ -21,14 +21,12 @@ public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
     public String render(HostMessages.HostGroup<Diagnostic> group, Sources sources) {
         Diagnostic diagnostic = group.first();
         if (compact && !diagnostic.isError()) {
-            return style.bold(diagnostic.risk().isHazard() ? style.red("Warning:") : style.yellow("Warning:")) + " "
-                    + diagnostic.summary()
-                    + diagnostic.subject().map(range -> " (" + range + ")").orElse("")
-                    + diagnostic
-                            .tag()
-                            .map(tag -> " " + style.faint(tag.label()))
-                            .orElse("")
-                    + group.otherHostsAfter(". ");
+            String prefix = diagnostic.risk().isHazard() ? style.red("Warning:") : style.yellow("Warning:");
+            String location =
+                    diagnostic.subject().map(range -> " (" + range + ")").orElse("");
+            String label =
+                    diagnostic.tag().map(tag -> " " + style.faint(tag.label())).orElse("");
+            return style.bold(prefix) + " " + diagnostic.summary() + location + label + group.otherHostsAfter(". ");
         }
         return new DiagnosticRenderer(sources, style.diagnosticStyle(), width)
                 .render(diagnostic.withDetail(diagnostic.detail() + group.otherHostsAfter("\n")));
@@ -42,14 +40,14 @@ public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
             return "";
         }
         Sources sources = TopologySources.of(plan);
-        return groups.stream().map(group -> render(group, sources) + "\n").collect(Collectors.joining())
-                + (compact ? "\n" : "")
-                + style.faint(
-                        count(groups.stream().map(HostMessages.HostGroup::first).toList()))
-                + "\n\n";
+        String warnings =
+                groups.stream().map(group -> render(group, sources) + "\n").collect(Collectors.joining());
+        String footer =
+                footer(groups.stream().map(HostMessages.HostGroup::first).toList());
+        return warnings + (compact ? "\n" : "") + style.faint(footer) + "\n\n";
     }
 
-    private static String count(List<Diagnostic> warnings) {
+    private static String footer(List<Diagnostic> warnings) {
         long hazards =
                 warnings.stream().filter(warning -> warning.risk().isHazard()).count();
         if (warnings.size() == 1) {

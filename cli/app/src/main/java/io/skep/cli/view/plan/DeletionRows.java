@@ -7,9 +7,9 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the short view shows of a resource that is destroyed: the values that say which one it is and where its data lies. */
 final class DeletionRows {
@@ -24,19 +24,20 @@ final class DeletionRows {
                 && !Kinds.isFromProvider(change.address().kind());
     }
 
-    /** Returns empty if the address says it all. */
+    /** Returns the rows, or empty if the resource has none of these values. */
     static Optional<List<DiffRow>> of(Change.Delete delete) {
         Entries before = delete.before();
-        Stream<Entries> identity = IDENTIFYING.stream().map(name -> only(name, before.get(name)));
-        List<DiffRow> rows = Stream.concat(identity, Stream.of(only("volumes", mountSources(before))))
-                .flatMap(value -> DiffRows.ofValue("", value).stream())
-                .map(DeletionRows::asRemoved)
-                .toList();
-        return Optional.of(rows).filter(_ -> !rows.isEmpty());
+        List<DiffRow> rows = new ArrayList<>();
+        IDENTIFYING.forEach(name -> rows.addAll(rowsOf(name, before.get(name))));
+        rows.addAll(rowsOf("volumes", mountSources(before)));
+        return rows.isEmpty() ? Optional.empty() : Optional.of(rows);
     }
 
-    private static Entries only(String name, Value value) {
-        return value instanceof Value.Nothing ? Entries.NONE : Entries.NONE.with(name, value);
+    private static List<DiffRow> rowsOf(String name, Value value) {
+        Entries attribute = value instanceof Value.Nothing ? Entries.NONE : Entries.NONE.with(name, value);
+        return DiffRows.ofValue("", attribute).stream()
+                .map(DeletionRows::asRemoved)
+                .toList();
     }
 
     /** An anonymous volume has no source, so its target stands for it. */

@@ -9,8 +9,12 @@ import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.HostImpact.ContainerFate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Puts into words what a plan does to the things on its hosts that are not its resources. */
+/**
+ * Describes how a plan affects what skep does not manage on its hosts: standalone containers, their volumes and ports,
+ * and the tasks of another swarm.
+ */
 final class HostImpactView {
 
     private static final int MAX_NAMES = 20;
@@ -23,15 +27,25 @@ final class HostImpactView {
         this.maxNames = detail == PlanDetail.FULL ? Integer.MAX_VALUE : MAX_NAMES;
     }
 
-    /** Returns the containers that are lost, or those that are only interrupted. */
-    List<Item> containers(boolean lost) {
+    /** Returns the containers that stop, but still exist afterwards. */
+    List<Item> interruptedContainers() {
+        return containers(fate -> !fate.isLoss());
+    }
+
+    /** Returns the containers that are removed. */
+    List<Item> lostContainers() {
+        return containers(ContainerFate::isLoss);
+    }
+
+    private List<Item> containers(Predicate<ContainerFate> isListed) {
         List<Item> items = new ArrayList<>();
         for (HostImpact host : hosts) {
             for (ContainerFate fate : ContainerFate.values()) {
                 List<String> names = host.containerNames(fate::equals);
-                if (fate.isLoss() == lost && !names.isEmpty()) {
-                    items.add(
-                            item(host, lost ? Wording.plural(names.size(), "container") + " " : "", names, note(fate)));
+                if (isListed.test(fate) && !names.isEmpty()) {
+                    // Losses are listed among other things, so they need the noun.
+                    String noun = fate.isLoss() ? Wording.plural(names.size(), "container") + " " : "";
+                    items.add(item(host, noun, names, note(fate)));
                 }
             }
         }
@@ -60,12 +74,14 @@ final class HostImpactView {
     }
 
     List<Item> otherSwarms() {
-        return hosts.stream()
-                .flatMap(host -> host.otherSwarm().stream()
-                        .map(swarm -> new Item(
-                                host.host() + ": " + describe(swarm),
-                                swarm.manager() ? "a manager, so that swarm may lose its quorum" : "")))
-                .toList();
+        List<Item> items = new ArrayList<>();
+        for (HostImpact host : hosts) {
+            host.otherSwarm().ifPresent(swarm -> {
+                String note = swarm.manager() ? "a manager, so that swarm may lose its quorum" : "";
+                items.add(new Item(host.host() + ": " + describe(swarm), note));
+            });
+        }
+        return items;
     }
 
     private String describe(OtherSwarm swarm) {

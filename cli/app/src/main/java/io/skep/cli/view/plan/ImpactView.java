@@ -42,7 +42,15 @@ public final class ImpactView {
      *
      * @param severe whether the aspect deserves a warning color
      */
-    public record Topic(String heading, boolean severe, List<Item> items) {}
+    public record Topic(String heading, boolean severe, List<Item> items) {
+        static Topic warning(String heading, List<Item> items) {
+            return new Topic(heading, true, items);
+        }
+
+        static Topic plain(String heading, List<Item> items) {
+            return new Topic(heading, false, items);
+        }
+    }
 
     /**
      * One line of a topic. Only {@code subject} holds the user's text.
@@ -85,8 +93,7 @@ public final class ImpactView {
             if (plan.steps().isEmpty() || summary.change() + summary.destroy() == 0) {
                 return List.of();
             } else if (impact.unplaceable().isEmpty()) {
-                return List.of(
-                        new Topic("No node is drained, no service restarts, and no data is lost", false, List.of()));
+                return List.of(Topic.plain("No node is drained, no service restarts, and no data is lost", List.of()));
             }
         }
         List<Address> overlapping = overlapping(plan, impact);
@@ -94,57 +101,48 @@ public final class ImpactView {
         HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
         DataImpactView data = new DataImpactView(impact, detail);
         List<Topic> topics = new ArrayList<>(List.of(
-                new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
-                new Topic("Engines restarted without a drain", true, restarts(impact, isListed)),
-                new Topic("Standalone containers that are interrupted", true, hosts.containers(false)),
-                new Topic("Interrupted nodes that this topology does not manage", true, hosts.otherSwarms()),
-                new Topic(
+                Topic.plain("Nodes drained, in this order", drains(impact.drains(), detail == PlanDetail.FULL)),
+                Topic.warning("Engines restarted without a drain", restarts(impact, isListed)),
+                Topic.warning("Standalone containers that are interrupted", hosts.interruptedContainers()),
+                Topic.warning("Interrupted nodes that this topology does not manage", hosts.otherSwarms()),
+                Topic.warning(
                         "Hosts that were not read",
-                        true,
                         addresses(
                                 hosts.unread().stream().filter(isListed).toList(),
                                 "any containers and volumes there may be affected too")),
-                new Topic(
+                Topic.warning(
                         "Engines whose images may be hidden",
-                        true,
                         addresses(impact.hiddenImages(), "the files stay; undo the change to see them again")),
-                new Topic(
-                        "Ports in use that a firewall closes", true, HostImpactView.closedPorts(impact.closedPorts())),
-                new Topic("Volumes that move", false, volumes(impact.volumes(), false)),
-                new Topic(
-                        "Volumes restored from a backup, without what was written since",
-                        true,
-                        volumes(impact.volumes(), true)),
-                new Topic("Volumes that are removed, and the way back to their data", true, data.waysBack()),
-                new Topic(
-                        "Snapshots that the next backup removes, because keep is shorter",
-                        true,
-                        data.doomedSnapshots()),
-                new Topic("Services that may restart or stop", false, services(impact.services())),
-                new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
-                new Topic(
+                Topic.warning("Ports in use that a firewall closes", HostImpactView.closedPorts(impact.closedPorts())),
+                Topic.plain("Volumes that move", movedVolumes(impact)),
+                Topic.warning(
+                        "Volumes restored from a backup, without what was written since", restoredVolumes(impact)),
+                Topic.warning("Volumes that are removed, and the way back to their data", data.waysBack()),
+                Topic.warning(
+                        "Snapshots that the next backup removes, because keep is shorter", data.doomedSnapshots()),
+                Topic.plain("Services that may restart or stop", services(impact.services())),
+                Topic.warning("Services with tasks that no node can run", addresses(impact.unplaceable(), "")),
+                Topic.warning(
                         "Services whose data may be corrupted",
-                        true,
                         addresses(overlapping, "start-first: two tasks write to a volume at once")),
-                new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData())),
-                new Topic(
+                Topic.warning("Data that may be left behind on a node", leftBehind(impact.leavingData())),
+                Topic.plain(
                         "Provider resources changed in place",
-                        false,
                         addresses(impact.providerUpdates(), "skep cannot know what that interrupts or erases"))));
         topics.removeIf(topic -> topic.items().isEmpty());
         if (!impact.swarm().complete()) {
-            topics.add(new Topic(
-                    "The swarm's list of services was not read, so others may be affected too", true, List.of()));
+            topics.add(Topic.warning(
+                    "The swarm's list of services was not read, so others may be affected too", List.of()));
         }
         impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
         if (!data.losses().isEmpty()) {
-            topics.add(new Topic("Lost for good", true, losses(data, hosts)));
+            topics.add(Topic.warning("Lost for good", losses(data, hosts)));
         } else if (impact.leavingData().isEmpty()
                 && overlapping.isEmpty()
                 && impact.hosts().isEmpty()
                 && impact.providerUpdates().isEmpty()
-                && volumes(impact.volumes(), true).isEmpty()) {
-            topics.add(new Topic("Nothing is lost for good", false, List.of()));
+                && restoredVolumes(impact).isEmpty()) {
+            topics.add(Topic.plain("Nothing is lost for good", List.of()));
         }
         return topics;
     }
@@ -171,6 +169,7 @@ public final class ImpactView {
         return items;
     }
 
+    /** Returns the services whose start-first update lets the old and the new task write to one volume at once. */
     private static List<Address> overlapping(Plan plan, PlanImpact impact) {
         return impact.services().stream()
                 .filter(service -> service.effects().contains(TaskStop.RESTART))
@@ -180,6 +179,10 @@ public final class ImpactView {
                 .toList();
     }
 
+    /**
+     * Lists the batches of nodes in order. Unless the view is {@code full}, a long run of similar batches becomes one
+     * line.
+     */
     private static List<Item> drains(List<List<Drain>> batches, boolean full) {
         List<Item> items = new ArrayList<>();
         int start = 0;
@@ -242,51 +245,59 @@ public final class ImpactView {
     }
 
     private static String note(ServiceImpact service) {
-        List<TaskStop> effects = service.effects();
-        // A rolling update stops every task, so the other causes add nothing.
-        Stream<String> notes = effects.stream()
-                .limit(
-                        effects.getFirst() == TaskStop.RESTART || effects.getFirst() == TaskStop.PAUSE
-                                ? 1
-                                : effects.size())
-                .map(effect -> switch (effect) {
-                    case REMOVE -> "removed";
-                    case REPLACE -> "replaced, and down in between";
-                    case RESTART ->
-                        "rolling update"
-                                + (service.attributes().isEmpty()
-                                        ? ""
-                                        : ": " + String.join(", ", service.attributes()));
-                    case PAUSE -> "paused for its volume";
-                    case RELOCATE ->
-                        service.attributes().isEmpty()
-                                ? "tasks on nodes that no longer meet the constraints"
-                                : "new " + String.join(", ", service.attributes())
-                                        + ": a task stays if its node qualifies";
-                    case RESCHEDULE -> "tasks on nodes that go out of service";
-                    case DETACH -> "tasks that use a drained cluster volume";
-                    case SCALE_DOWN -> "scaled down";
-                });
-        return notes.collect(Collectors.joining("; ")) + (service.managed() ? "" : "; not managed by skep");
+        TaskStop main = service.effects().getFirst();
+        // A rolling update or a pause stops every task, so the other causes add nothing.
+        boolean stopsEveryTask = main == TaskStop.RESTART || main == TaskStop.PAUSE;
+        List<TaskStop> causes = stopsEveryTask ? List.of(main) : service.effects();
+        String note = causes.stream()
+                .map(cause -> describe(cause, service.attributes()))
+                .collect(Collectors.joining("; "));
+        return service.managed() ? note : note + "; not managed by skep";
     }
 
-    private static List<Item> volumes(List<VolumeImpact> volumes, boolean restored) {
-        return volumes.stream()
-                .filter(volume -> volume.snapshot().isPresent() == restored)
-                .map(volume -> new Item(
-                        volume.address() + ": "
-                                + volume.hosts().stream()
-                                        .map(host -> Address.parse(host).label())
-                                        .collect(Collectors.joining(" -> "))
-                                + (restored || volume.services().isEmpty()
-                                        ? ""
-                                        : "; pauses " + String.join(", ", volume.services())),
-                        volume.snapshot()
-                                .orElseGet(() -> volume.bytes()
-                                                .map(Wording::bytes)
-                                                .orElse("size not known")
-                                        + (volume.parked() ? "; the services are down until the last move" : ""))))
-                .toList();
+    private static String describe(TaskStop cause, List<String> changedAttributes) {
+        String changed = String.join(", ", changedAttributes);
+        return switch (cause) {
+            case REMOVE -> "removed";
+            case REPLACE -> "replaced, and down in between";
+            case RESTART -> changedAttributes.isEmpty() ? "rolling update" : "rolling update: " + changed;
+            case PAUSE -> "paused for its volume";
+            case RELOCATE ->
+                changedAttributes.isEmpty()
+                        ? "tasks on nodes that no longer meet the constraints"
+                        : "new " + changed + ": a task stays if its node qualifies";
+            case RESCHEDULE -> "tasks on nodes that go out of service";
+            case DETACH -> "tasks that use a drained cluster volume";
+            case SCALE_DOWN -> "scaled down";
+        };
+    }
+
+    private static List<Item> movedVolumes(PlanImpact impact) {
+        List<Item> items = new ArrayList<>();
+        for (VolumeImpact volume : impact.volumes()) {
+            if (volume.snapshot().isEmpty()) {
+                String pauses = volume.services().isEmpty() ? "" : "; pauses " + String.join(", ", volume.services());
+                String size = volume.bytes().map(Wording::bytes).orElse("size not known");
+                String outage = volume.parked() ? "; the services are down until the last move" : "";
+                items.add(new Item(route(volume) + pauses, size + outage));
+            }
+        }
+        return items;
+    }
+
+    private static List<Item> restoredVolumes(PlanImpact impact) {
+        List<Item> items = new ArrayList<>();
+        for (VolumeImpact volume : impact.volumes()) {
+            volume.snapshot().ifPresent(snapshot -> items.add(new Item(route(volume), snapshot)));
+        }
+        return items;
+    }
+
+    /** Returns a text such as {@code volume.db: alpha -> beta}. */
+    private static String route(VolumeImpact volume) {
+        List<String> hosts =
+                volume.hosts().stream().map(host -> Address.parse(host).label()).toList();
+        return volume.address() + ": " + String.join(" -> ", hosts);
     }
 
     private static List<Item> leftBehind(List<ServiceImpact> services) {
@@ -341,7 +352,7 @@ public final class ImpactView {
                                     lost,
                                     "skep cannot know what "
                                             + (lost.size() == 1 ? "it holds or serves" : "they hold or serve"));
-                        case CONTAINERS -> hosts.containers(true);
+                        case CONTAINERS -> hosts.lostContainers();
                         case UNMANAGED_VOLUMES -> hosts.volumes();
                     });
         }

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects the {@code accept_warnings} arguments of a topology. They are written out, so that a reviewer sees them. */
+/**
+ * Collects the {@code accept_warnings} arguments of a topology. Their IDs and reasons must be constants, so that a
+ * reviewer can read them in the file.
+ */
 public final class AcceptanceReader {
     private static final String FORM = Acceptance.ARGUMENT + " = { WARNING-ID = \"why it is fine here\" }";
 
@@ -81,11 +84,8 @@ public final class AcceptanceReader {
     }
 
     private Optional<String> literal(Expression expression) {
-        return evaluation.evaluateQuietly(expression, Scope.EMPTY).orElse(Value.NOTHING)
-                                instanceof Value.Text(String text)
-                        && !text.isBlank()
-                ? Optional.of(text)
-                : Optional.empty();
+        Value value = evaluation.evaluateQuietly(expression, Scope.EMPTY).orElse(Value.NOTHING);
+        return value instanceof Value.Text(String text) && !text.isBlank() ? Optional.of(text) : Optional.empty();
     }
 
     private void reportInvalid(String problem, Expression expression) {

@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Tells skep's {@code .hcl} files from those of other tools. A name alone seldom decides, because leaving out a file of
@@ -85,11 +83,8 @@ final class OtherToolsFiles {
         for (Tool tool : TOOLS) {
             List<Path> others = own.stream()
                     .filter(named(tool.names()))
-                    .filter(file -> !hasOwnBlock(file, tool.sharedBlocks())
-                            && (!COMMON_NAMES
-                                            .matcher(String.valueOf(file.getFileName()))
-                                            .matches()
-                                    || isCertainlyForeign(file)))
+                    .filter(file -> !hasOwnBlock(file, tool.sharedBlocks()))
+                    .filter(file -> !named(COMMON_NAMES).test(file) || isCertainlyForeign(file))
                     .toList();
             // Earlier releases read these too, so a topology that worked may use their variables.
             if (!others.stream().allMatch(this::couldBeTopology)) {
@@ -107,7 +102,7 @@ final class OtherToolsFiles {
      * another tool's, such as a Vault policy or a backend's settings.
      */
     boolean hasTopologyBlock(Path file) {
-        return parse(file, false)
+        return parse(file, /* strictly= */ false)
                 .map(body -> body.blocks().stream().anyMatch(block -> isKnown(block) || looksMistyped(block)))
                 .orElse(true);
     }
@@ -134,7 +129,7 @@ final class OtherToolsFiles {
 
     /** A file that cannot be read counts as skep's, so that reading it reports why. */
     private boolean hasOwnBlock(Path file, Set<String> sharedBlocks) {
-        return parse(file, false)
+        return parse(file, /* strictly= */ false)
                 .map(body -> body.blocks().stream()
                         .filter(block -> !COMMON_BLOCKS.contains(block.type()) && !sharedBlocks.contains(block.type()))
                         .anyMatch(block -> isKnown(block) || looksMistyped(block)))
@@ -142,7 +137,7 @@ final class OtherToolsFiles {
     }
 
     private boolean isCertainlyForeign(Path file) {
-        return parse(file, true)
+        return parse(file, /* strictly= */ true)
                 .filter(body -> !body.attributes().isEmpty()
                         || body.blocks().stream().anyMatch(block -> FOREIGN_BLOCKS.contains(block.type()))
                         || body.blocks().stream().allMatch(block -> COMMON_BLOCKS.contains(block.type())))
@@ -150,62 +145,76 @@ final class OtherToolsFiles {
     }
 
     private boolean couldBeTopology(Path file) {
-        return parse(file, false)
+        return parse(file, /* strictly= */ false)
                 .filter(body -> body.attributes().isEmpty()
                         && !body.blocks().isEmpty()
                         && body.blocks().stream().allMatch(this::isKnown))
                 .isPresent();
     }
 
-    /** Returns whether a block has a lifecycle, or its type is a known one but for one letter or a swap of two. */
+    /** Returns whether a block of an unknown type is probably skep's: it has a lifecycle, or its type has a typo. */
     private boolean looksMistyped(Block block) {
-        String type = block.type();
-        Stream<String> edits = IntStream.rangeClosed(0, type.length()).boxed().flatMap(at -> {
-            String before = type.substring(0, at);
-            String after = type.substring(Math.min(at + 1, type.length()));
-            Stream<String> letters = IntStream.rangeClosed('_', 'z').mapToObj(Character::toString);
-            return Stream.concat(
-                    letters.flatMap(letter -> Stream.of(before + letter + after, before + letter + type.substring(at))),
-                    Stream.of(
-                            before + after,
-                            after.isEmpty() ? type : before + after.charAt(0) + type.charAt(at) + after.substring(1)));
-        });
-        return shapes.shape(type).isEmpty()
-                && !block.labels().isEmpty()
-                && (!block.body().blocks("lifecycle").isEmpty()
-                        || edits.anyMatch(edit -> shapes.shape(edit)
-                                .filter(shape ->
-                                        shape.labels() == block.labels().size())
-                                .isPresent()));
+        if (shapes.shape(block.type()).isPresent() || block.labels().isEmpty()) {
+            return false;
+        }
+        boolean hasLifecycle = !block.body().blocks("lifecycle").isEmpty();
+        return hasLifecycle || typoVariants(block.type()).stream().anyMatch(type -> takesLabelsOf(type, block));
+    }
+
+    /** Returns the words that differ from this one by one letter, or by a swap of two neighbors. */
+    private static List<String> typoVariants(String word) {
+        List<String> variants = new ArrayList<>();
+        for (int at = 0; at <= word.length(); at++) {
+            String before = word.substring(0, at);
+            String after = word.substring(Math.min(at + 1, word.length()));
+            for (char letter = '_'; letter <= 'z'; letter++) {
+                variants.add(before + letter + after);
+                variants.add(before + letter + word.substring(at));
+            }
+            variants.add(before + after);
+            if (!after.isEmpty()) {
+                variants.add(before + after.charAt(0) + word.charAt(at) + after.substring(1));
+            }
+        }
+        return variants;
+    }
+
+    /** Returns whether skep has a block type of this name, with as many labels as the block has. */
+    private boolean takesLabelsOf(String type, Block block) {
+        return shapes.shape(type)
+                .filter(shape -> shape.labels() == block.labels().size())
+                .isPresent();
     }
 
     private boolean isKnown(Block block) {
         boolean isTerragrunts = block.type().equals("terraform")
                 && block.body().attribute("source").isPresent();
-        return !isTerragrunts
-                && shapes.shape(block.type())
-                        .filter(shape -> shape.labels() == block.labels().size())
-                        .isPresent();
+        return !isTerragrunts && takesLabelsOf(block.type(), block);
     }
 
-    /** Returns empty for a file that cannot be read. So it does for a syntax error, if that must not hide a block. */
+    /**
+     * Parses a file, or returns empty if it cannot be read. A syntax error also gives empty if {@code strictly} is set,
+     * or if the error may hide one of skep's blocks.
+     */
     private Optional<Body> parse(Path file, boolean strictly) {
         try {
             String text = UserFiles.readText(file);
             Diagnostics diagnostics = new Diagnostics();
             Body body = HclSyntax.parseHcl(new SourceFile(file.toString(), text), diagnostics)
                     .body();
-            boolean mayHideOwnBlock = diagnostics.hasErrors()
-                    && (strictly
-                            || LABELED_BLOCK
-                                    .matcher(text)
-                                    .results()
-                                    .map(match -> match.group(1))
-                                    .anyMatch(type -> !COMMON_BLOCKS.contains(type)
-                                            && shapes.shape(type).isPresent()));
+            boolean mayHideOwnBlock = diagnostics.hasErrors() && (strictly || mentionsOwnBlock(text));
             return mayHideOwnBlock ? Optional.empty() : Optional.of(body);
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private boolean mentionsOwnBlock(String text) {
+        return LABELED_BLOCK
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .anyMatch(type ->
+                        !COMMON_BLOCKS.contains(type) && shapes.shape(type).isPresent());
     }
 }

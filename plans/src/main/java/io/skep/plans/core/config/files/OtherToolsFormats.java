@@ -7,12 +7,16 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Answers the YAML of Compose, Kubernetes, Ansible or Kamal, where a topology was expected, with one error. */
+/**
+ * Recognizes a Compose, Kubernetes, Ansible or Kamal file where a topology was expected. The user then gets one error
+ * that says what to do, instead of many syntax errors.
+ */
 public final class OtherToolsFormats {
     private static final String HOST = """
             host "alpha" {
@@ -81,37 +85,55 @@ public final class OtherToolsFormats {
         }
         SourceRange range = source.range(marker.start(), marker.end());
         // In HCL, the line may be a part of a heredoc. In YAML, it may be a slip in a topology that has hosts.
-        boolean isForeign = source.name().endsWith(".hcl")
-                ? found.list().stream()
-                        .flatMap(error -> error.subject().stream())
-                        .anyMatch(error -> error.start().line() == range.start().line())
-                : document.filter(parsed -> !parsed.body().blocks("host").isEmpty())
-                        .isEmpty();
-        return Optional.of(Diagnostic.error(
-                                "Not a topology",
-                                "This looks like " + format.name() + ", which skep cannot read as a topology.",
-                                range)
-                        .withHint(format.hint()))
-                .filter(_ -> isForeign);
+        boolean isForeign = source.name().endsWith(".hcl") ? hasErrorOnLineOf(range, found) : !declaresHosts(document);
+        if (!isForeign) {
+            return Optional.empty();
+        }
+        String detail = "This looks like " + format.name() + ", which skep cannot read as a topology.";
+        return Optional.of(Diagnostic.error("Not a topology", detail, range).withHint(format.hint()));
+    }
+
+    private static boolean hasErrorOnLineOf(SourceRange range, Diagnostics found) {
+        return found.list().stream()
+                .flatMap(error -> error.subject().stream())
+                .anyMatch(subject -> subject.start().line() == range.start().line());
+    }
+
+    private static boolean declaresHosts(Optional<Document> document) {
+        return document.isPresent() && !document.get().body().blocks("host").isEmpty();
     }
 
     /** Returns how to begin in a directory that has these files and no topology. */
     static String howToStart(List<String> fileNames) {
-        return fileNames.stream()
+        Optional<String> composeFile = fileNames.stream()
                 .filter(name -> COMPOSE_NAME.matcher(name).matches())
-                .min((left, right) -> left.length() - right.length())
-                .map(OtherToolsFormats::deploying)
-                .or(() -> fileNames.stream()
-                        .filter(name -> name.matches("(skep|main|cluster|swarm)\\.(ya?ml|json)|.*\\.skep|Skepfile"))
-                        .findFirst()
-                        .map(name -> "If " + name + " is the topology, rename it to topology."
-                                + (name.endsWith("ml") ? "yaml" : name.endsWith("json") ? "json" : "hcl") + "."))
-                .or(() -> fileNames.stream()
-                        .filter(name -> name.matches("(inventory|hosts)(\\.(ini|ya?ml))?"))
-                        .findFirst()
-                        .map(name -> "To generate one from the inventory, run `skep init -ansible=" + name + "`."))
-                .orElse("To start from an example, run `skep init -example`. To use another directory, run"
-                        + " `skep -chdir=DIR COMMAND`.");
+                .min(Comparator.comparingInt(String::length));
+        if (composeFile.isPresent()) {
+            return deploying(composeFile.get());
+        }
+        Optional<String> misnamed =
+                firstMatch(fileNames, "(skep|main|cluster|swarm)\\.(ya?ml|json)|.*\\.skep|Skepfile");
+        if (misnamed.isPresent()) {
+            return "If " + misnamed.get() + " is the topology, rename it to topology." + extensionFor(misnamed.get())
+                    + ".";
+        }
+        Optional<String> inventory = firstMatch(fileNames, "(inventory|hosts)(\\.(ini|ya?ml))?");
+        if (inventory.isPresent()) {
+            return "To generate one from the inventory, run `skep init -ansible=" + inventory.get() + "`.";
+        }
+        return "To start from an example, run `skep init -example`. To use another directory, run"
+                + " `skep -chdir=DIR COMMAND`.";
+    }
+
+    private static Optional<String> firstMatch(List<String> fileNames, String pattern) {
+        return fileNames.stream().filter(name -> name.matches(pattern)).findFirst();
+    }
+
+    private static String extensionFor(String fileName) {
+        if (fileName.endsWith("ml")) {
+            return "yaml";
+        }
+        return fileName.endsWith("json") ? "json" : "hcl";
     }
 
     private static String deploying(String composeFile) {
