@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # day.sh [HOSTS [MANAGERS]]: everyday work on lab hosts with engines, beside the plain commands for it: a change of one service,
 # and a teardown. With three or more managers, it also times a teardown with a dead manager, and status without a quorum.
+# RUNS=3 prints the median of three changes, and ONLY=change leaves out the other rows.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
 hosts=${1:-3}
@@ -58,9 +59,16 @@ row() { awk -v work="$1" -v ours="$2" -v theirs="$3" 'BEGIN { printf "| %s | %.1
 echo "| Work on $hosts hosts | skep | Baseline | Ratio |"
 echo "|---|--:|--:|--:|"
 quietly run apply -auto-approve
-change=$(seconds run apply -auto-approve -var release=2)
-update=$(seconds on p0 docker service update -q --no-resolve-image --env-add RELEASE=3 web)
-row "Change one service" "$change" "$update"
+changes=()
+updates=()
+for ((round = 1; round <= ${RUNS:-1}; round++)); do
+    change=$(seconds run apply -auto-approve -var "release=skep-$round")
+    update=$(seconds on p0 docker service update -q --no-resolve-image --env-add "RELEASE=docker-$round" web)
+    changes+=("$change")
+    updates+=("$update")
+done
+row "Change one service" "$(median "${changes[@]}")" "$(median "${updates[@]}")"
+[ "${ONLY:-}" != change ] || exit 0
 destroy=$(seconds run destroy -auto-approve)
 
 quietly run apply -auto-approve

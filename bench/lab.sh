@@ -26,6 +26,9 @@ seconds() {
     awk "BEGIN { printf \"%.2f\", (${EPOCHREALTIME/[.,]/} - $start) / 1000000 }"
 }
 
+# median NUMBER...: prints the middle number, or the lower of the two in the middle.
+median() { printf '%s\n' "$@" | sort -n | sed -n "$((($# + 1) / 2))p"; }
+
 # create_hosts COUNT DRIVER_SETTINGS [BLOCKS]: creates the lab hosts p0, p1 and so on, and waits until they have booted.
 create_hosts() {
     local index

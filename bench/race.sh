@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # race.sh [engine|bare|slow]...: times five booted hosts to a converged swarm, with skep and with unchecked parallel shells.
 # "engine" hosts have the engine installed, "bare" hosts hold its package files, and "slow" hosts download them at 20 Mbit/s in all.
-# Every run gets new hosts, which are created outside the timed part.
+# Every run gets new hosts, which are created outside the timed part. RUNS=3 prints the median of three runs.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
 # shellcheck source=/dev/null
@@ -72,18 +72,29 @@ use_slow_mirror() {
     done
 }
 
-# row HOSTS METHOD LABEL
-row() {
-    local elapsed result
+# race HOSTS METHOD: sets elapsed to the time of one run on new hosts.
+race() {
+    local result
     create_hosts 5 "with_engine = $([ "$1" = engine ] && echo true || echo false)"
     [ "$1" != slow ] || use_slow_mirror
     elapsed=$(seconds "with_$2")
     result=$(on -n p0 "docker node ls -q | wc -l; docker service ls --format '{{.Replicas}}'" | xargs)
     [ "$result" = "5 4/4" ] || fail "$2 did not converge: $result"
-    [ "$2" = skep ] || baseline=$elapsed
-    awk "BEGIN { printf \"| $1 | $3 | %.1f | %.2f |\n\", $elapsed, $elapsed / $baseline }"
     stop_background
     destroy_hosts
+}
+
+# row HOSTS METHOD LABEL
+row() {
+    local run times=()
+    for ((run = 0; run < ${RUNS:-1}; run++)); do
+        [[ $3 == *warm* ]] || rm -rf "$work/cache"
+        race "$1" "$2"
+        times+=("$elapsed")
+    done
+    elapsed=$(median "${times[@]}")
+    [ "$2" = skep ] || baseline=$elapsed
+    awk "BEGIN { printf \"| $1 | $3 | %.1f | %.2f |\n\", $elapsed, $elapsed / $baseline }"
 }
 
 [ $# -gt 0 ] || set -- engine bare slow

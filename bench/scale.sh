@@ -16,8 +16,8 @@ ask_all_engines() {
 }
 
 [ $# -gt 0 ] || set -- 2:20 2:200 20:20
-echo "| Hosts | Services | Seconds | CPU seconds | Memory, MB | Baseline, seconds |"
-echo "|--:|--:|--:|--:|--:|--:|"
+echo "| Hosts | Services | Seconds | CPU seconds | Memory, MB | Baseline, seconds | Ratio |"
+echo "|--:|--:|--:|--:|--:|--:|--:|"
 mkdir "$work/hosts"
 for size in "$@"; do
     cat >"$work/hosts/main.hcl" <<END
@@ -44,5 +44,5 @@ END
         { seconds ask_all_engines "${size%:*}" && echo; } >>"$work/baselines"
     done
     paste <(sort -n "$work/times") <(sort -n "$work/baselines") |
-        awk -v size="${size/:/ | }" 'NR == 2 { printf "| %s | %.1f | %.1f | %d | %.1f |\n", size, $1, $2 + $3, $4 / 1024, $5 }'
+        awk -v size="${size/:/ | }" 'NR == 2 { printf "| %s | %.1f | %.1f | %d | %.1f | %.2f |\n", size, $1, $2 + $3, $4 / 1024, $5, $1 / $5 }'
 done

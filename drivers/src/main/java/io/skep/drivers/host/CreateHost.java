@@ -35,6 +35,11 @@ public record CreateHost(Address address, String driver, String name, Entries se
     }
 
     @Override
+    public boolean changesOnlyItsHost() {
+        return Drivers.named(driver).adopts();
+    }
+
+    @Override
     public String title() {
         return (Drivers.named(driver).adopts() || driver.equals(VmReference.DRIVER) ? "Adopt" : "Create") + " host "
                 + name + " (" + driver + ")";

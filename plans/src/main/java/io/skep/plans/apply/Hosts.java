@@ -36,6 +36,9 @@ public interface Hosts {
     /** Makes {@link #connect} wait longer than usual for a host that was just created or started. */
     default void expectBoot(Address host) {}
 
+    /** Discards what the run remembers of all hosts, because any of them may have changed. */
+    default void forgetReadings() {}
+
     /**
      * Logs in to a new machine without verifying its host key, waiting as long as for one that boots, and returns that key as a
      * line such as {@code ssh-ed25519 AAAA...}. Jump hosts are verified. Nothing is run, and the connection is not kept.

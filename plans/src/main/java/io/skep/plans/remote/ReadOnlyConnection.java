@@ -1,5 +1,6 @@
 package io.skep.plans.remote;
 
+import io.skep.plans.retry.RetryPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,11 +22,26 @@ public interface ReadOnlyConnection {
     /**
      * Returns a connection that answers these read-only commands and downloads from one snapshot, which it may take in a
      * single round trip. Anything else goes to the host. Use the result only for as long as the snapshot may be old.
+     *
+     * <p>In a plan or an apply, the snapshot includes what the run has prefetched earlier, if nothing has changed the host since.
+     * Never prefetch what changes by itself, such as the time. {@link #query} and {@link #download} always ask the host.
      */
     default ReadOnlyConnection prefetch(List<Command> queries, List<String> paths)
             throws RemoteException, InterruptedException {
         return this;
     }
+
+    /**
+     * Returns the reading of this type that the run remembers of the host, and otherwise takes it. It is remembered for as long as
+     * a {@linkplain #prefetch prefetched} one. A wait must not use this.
+     */
+    default <T> T recall(Class<T> type, RetryPolicy.Probe<T, RemoteException> read)
+            throws RemoteException, InterruptedException {
+        return read.run();
+    }
+
+    /** Makes the next {@link #recall} of this type ask the host, because the remembered reading is in doubt. */
+    default void forget(Class<?> type) {}
 
     /**
      * Opens a stream to a Unix socket on the host, as a user with access to it. Only {@code swarm.engineapi} calls

@@ -31,7 +31,7 @@ record ConfigureFake(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        FakeConnection fleet = FakeConnection.behind(context.connect(FakeFleet.HOST));
         Command command =
                 Command.mutating("dress", objectName, context.ownership().lineage());
         fleet.run(command.withInput(

@@ -19,7 +19,7 @@ record CreateFake(Address address, Address target, Entries spec) implements Step
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        FakeConnection fleet = FakeConnection.behind(context.connect(FakeFleet.HOST));
         fleet.recordStepId(address.toString(), context.stepId());
         Command command = Command.mutating(
                 "make", FakeType.objectName(address, spec), context.ownership().lineage());

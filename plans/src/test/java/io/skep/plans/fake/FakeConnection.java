@@ -3,10 +3,13 @@ package io.skep.plans.fake;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,8 +99,29 @@ final class FakeConnection implements Connection {
     }
 
     @Override
-    public RemoteStream dial(String socketPath) throws RemoteException {
-        throw new RemoteException("fleet: there is no socket " + socketPath, false);
+    public RemoteStream dial(String socketPath) {
+        return new Handle(this);
+    }
+
+    /** Returns the fake behind the connection of a run, which wraps it to remember readings. */
+    static FakeConnection behind(ReadOnlyConnection connection) throws RemoteException, InterruptedException {
+        return ((Handle) connection.dial("fleet")).connection();
+    }
+
+    /** The fleet has no sockets, so its only stream is empty and leads back to the connection. */
+    private record Handle(FakeConnection connection) implements RemoteStream {
+        @Override
+        public InputStream in() {
+            return InputStream.nullInputStream();
+        }
+
+        @Override
+        public OutputStream out() {
+            return OutputStream.nullOutputStream();
+        }
+
+        @Override
+        public void close() {}
     }
 
     /** Returns all objects in the fleet. */

@@ -69,7 +69,7 @@ public record FakeType(String kind) implements ResourceType, Listing, Importing,
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         try {
-            FakeConnection fleet = (FakeConnection) context.connectReadOnly(FakeFleet.HOST);
+            FakeConnection fleet = FakeConnection.behind(context.connectReadOnly(FakeFleet.HOST));
             CommandResult result = fleet.query(Command.readOnly("show", objectName(target.address(), target.spec())));
             if (!result.isSuccess()) {
                 return new Observed.Absent();
@@ -126,16 +126,15 @@ public record FakeType(String kind) implements ResourceType, Listing, Importing,
 
     @Override
     public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
-        return ((FakeConnection) context.connectReadOnly(FakeFleet.HOST))
-                .objects().stream()
-                        .filter(object -> Address.parse(object.address()).kind().equals(kind))
-                        .map(object -> new OwnedResource(
-                                Address.parse(object.address()),
-                                new Ownership(context.ownership().topology(), object.owner()),
-                                object.values(),
-                                Entries.NONE.with("id", Values.text(object.id()))))
-                        .filter(owned -> !owned.owner().lineage().equals("somebody"))
-                        .toList();
+        return FakeConnection.behind(context.connectReadOnly(FakeFleet.HOST)).objects().stream()
+                .filter(object -> Address.parse(object.address()).kind().equals(kind))
+                .map(object -> new OwnedResource(
+                        Address.parse(object.address()),
+                        new Ownership(context.ownership().topology(), object.owner()),
+                        object.values(),
+                        Entries.NONE.with("id", Values.text(object.id()))))
+                .filter(owned -> !owned.owner().lineage().equals("somebody"))
+                .toList();
     }
 
     @Override

@@ -21,7 +21,7 @@ record RemoveFake(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        FakeConnection fleet = FakeConnection.behind(context.connect(FakeFleet.HOST));
         Command command =
                 Command.mutating("remove", objectName, context.ownership().lineage());
         fleet.run(command);

@@ -44,7 +44,7 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
         if (engine.daemon().isEmpty()) {
             return Entries.NONE.with(EngineSpec.PRELOAD, Values.texts(stored));
         }
-        PresentImages images = PresentImages.read(host, engine);
+        PresentImages images = PresentImages.read(host.prefetch(List.of(PresentImages.COMMAND), List.of()), engine);
         List<String> loaded = new ArrayList<>();
         Entries changed = Entries.NONE;
         OverriddenTags overridden = OverriddenTags.read(directory, requested);

@@ -308,9 +308,10 @@ final class SshConnection implements Connection {
             }
             paths.forEach(path -> scripts.add(FileScripts.read(path)));
             // No file or output can contain a random boundary, and the host needs no temporary file.
+            // A subshell for each read costs less than a new shell, and most of the files do not exist.
             String boundary = "skep-" + UUID.randomUUID();
             String script = DetachedScripts.SELECT_LOCAL_ENGINE + "\nfor script in " + Command.quoteAll(scripts)
-                    + "; do\nsh -c \"$script\" < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s "
+                    + "; do\n(eval \"$script\") < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s "
                     + boundary
                     + " >&2\ndone";
             ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -39,7 +39,15 @@ final class ApiExchange {
     /** Sends a request whose response is one document, and leaves the stream open for the next request. */
     <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
             throws RemoteException, InterruptedException {
-        return exchange(request, true, timeout, handler);
+        try {
+            return exchange(request, true, timeout, handler);
+        } catch (RemoteException failure) {
+            // The engine may have stopped or lost its leader, so a search for a manager has to ask it again.
+            if (!(failure instanceof EngineError error && error.status() == 404)) {
+                EngineReader.forgetInfo(connection);
+            }
+            throw failure;
+        }
     }
 
     /** Sends a request whose response may never end, and closes the stream when the handler returns. */

@@ -64,6 +64,10 @@ public class EngineReader {
      * taken from the response headers, which saves a ping.
      */
     public EngineInfo info() throws RemoteException, InterruptedException {
+        return requestInfo();
+    }
+
+    private EngineInfo requestInfo() throws RemoteException, InterruptedException {
         if (engineVersion != null) {
             return new EngineInfo(getObject(INFO));
         }
@@ -74,6 +78,21 @@ public class EngineReader {
             return readDocument(request, body);
         });
         return new EngineInfo(requireObject(request, response));
+    }
+
+    /** An engine's {@code /info}, and the API version that came with it. */
+    private record SharedInfo(EngineInfo info, ApiVersion version) {}
+
+    /** Returns the {@code /info} that the run remembers of this engine, and otherwise asks for it. A wait must not use this. */
+    protected final EngineInfo recallInfo(ReadOnlyConnection connection) throws RemoteException, InterruptedException {
+        SharedInfo shared = connection.recall(SharedInfo.class, () -> new SharedInfo(requestInfo(), newestVersion()));
+        engineVersion = shared.version();
+        return shared.info();
+    }
+
+    /** Makes the next reader of a host's engine ask for {@code /info} again. */
+    public static void forgetInfo(ReadOnlyConnection connection) {
+        connection.forget(SharedInfo.class);
     }
 
     /** Returns the swarm, with its join tokens. Only a manager answers this and the requests for nodes. */

@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineApi;
@@ -26,7 +27,7 @@ public final class HostEngines {
             throws RemoteException, InterruptedException {
         return context instanceof ApplyContext
                 ? new EngineReader(address.label(), context.connectReadOnly(address.host()))
-                : new RefreshReader(context, address);
+                : new RefreshReader(context, address, context.connectReadOnly(address.host()));
     }
 
     public static String dataRoot(ReadContext context, Address address) throws RemoteException, InterruptedException {
@@ -50,7 +51,7 @@ public final class HostEngines {
     }
 
     /**
-     * A client for reads outside an apply. A manager without a leader takes five to ten seconds for each {@code /info}, so its answer is
+     * A client for reads outside a step, which share the {@code /info} that a plan remembers. In any command, a manager without a leader takes five to ten seconds for each {@code /info}, so its answer is
      * shared by the reads that follow soon after.
      */
     private static final class RefreshReader extends EngineReader {
@@ -58,13 +59,15 @@ public final class HostEngines {
 
         private final ReadContext context;
         private final Address host;
+        private final ReadOnlyConnection connection;
 
         private record Answer(EngineInfo info, Instant staleAt) {}
 
         private record LeaderlessAnswers(Map<Address, Answer> byHost) {}
 
-        RefreshReader(ReadContext context, Address address) throws RemoteException, InterruptedException {
-            super(address.label(), context.connectReadOnly(address.host()));
+        RefreshReader(ReadContext context, Address address, ReadOnlyConnection connection) {
+            super(address.label(), connection);
+            this.connection = connection;
             this.context = context;
             this.host = address.host();
         }
@@ -78,7 +81,7 @@ public final class HostEngines {
             if (earlier != null && context.now().isBefore(earlier.staleAt())) {
                 return earlier.info();
             }
-            EngineInfo info = super.info();
+            EngineInfo info = recallInfo(connection);
             if (info.isManager() && info.swarm().id().isEmpty()) {
                 answers.put(host, new Answer(info, context.now().plus(REUSE)));
             }

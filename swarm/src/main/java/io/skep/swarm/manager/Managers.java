@@ -93,7 +93,7 @@ public final class Managers {
      * reads and waits for every unresponsive manager.
      */
     public static Observed read(ReadContext context, ResourceReader reader) throws InterruptedException {
-        Optional<SearchResult.Reached> cached = remembered(context);
+        Optional<SearchResult.Reached> cached = firstChoice(context);
         if (cached.isPresent()) {
             try {
                 // Accept only a result that found the resource. A demoted manager answers a network query with an empty
@@ -106,6 +106,7 @@ public final class Managers {
                 // and reports it.
                 context.cache().invalidate(cached.get());
             }
+            doubt(context, cached.get());
         }
         return switch (findForRefresh(context)) {
             case SearchResult.NoSwarm() -> new Observed.Absent();
@@ -118,6 +119,29 @@ public final class Managers {
                 }
             }
         };
+    }
+
+    /**
+     * Returns the manager that a refresh should try first. The choice may rest on an earlier answer, so a caller whose read
+     * fails must search again.
+     */
+    public static Optional<SearchResult.Reached> firstChoice(ReadContext context) throws InterruptedException {
+        Optional<SearchResult.Reached> earlier = remembered(context);
+        if (earlier.isPresent() || context instanceof ApplyContext) {
+            return earlier;
+        }
+        return findForRefresh(context) instanceof SearchResult.Reached found
+                ? Optional.of(remember(context, found))
+                : Optional.empty();
+    }
+
+    /** Makes the next search ask a manager again whether it still is one, instead of trusting its remembered answer. */
+    private static void doubt(ReadContext context, SearchResult.Reached manager) throws InterruptedException {
+        try {
+            EngineReader.forgetInfo(context.connectReadOnly(manager.host()));
+        } catch (RemoteException _) {
+            // The search cannot connect to it either, and reports that.
+        }
     }
 
     /** Returns the given host if it is a manager that serves requests. If not, {@link #find} says why. */

@@ -52,10 +52,11 @@ final class NodeRefresher {
         }
         LocalView localView = readLocalView(context, node);
         Optional<String> storedId = NodeOutputs.of(target.outputs()).nodeId();
-        Optional<Managers.SearchResult.Reached> remembered = Managers.remembered(context);
-        if (remembered.isPresent() && storedId.isPresent()) {
+        Optional<Managers.SearchResult.Reached> remembered =
+                storedId.isPresent() ? Managers.firstChoice(context) : Optional.empty();
+        if (remembered.isPresent()) {
             try {
-                return refreshStored(remembered.get(), context, target, storedId.get(), localView);
+                return refreshStored(remembered.get(), context, target, storedId.orElseThrow(), localView);
             } catch (RemoteException _) {
                 // Search again. If the error was not specific to this manager, the second read reports it.
                 context.cache().invalidate(remembered.get());

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
@@ -28,6 +29,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.readings.RememberingHosts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -107,6 +109,15 @@ public final class ApplyOperation {
      *     has not waited for the user
      */
     public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
+        Hosts remembering = planned.map(RefreshSnapshot::hosts)
+                .orElseGet(() -> new RememberingHosts(context.hosts(), context.clock()::now));
+        return new ApplyOperation(context.withHosts(remembering), stopSignal, preflight, name, readBack)
+                .runUnderLock(plan, planned, context);
+    }
+
+    /** The read-back takes nothing on trust, so {@code readBackContext} remembers no readings. */
+    private ApplyResult runUnderLock(Plan plan, Optional<RefreshSnapshot> planned, OperationContext readBackContext)
+            throws InterruptedException {
         StalePlanCheck staleCheck = new StalePlanCheck(
                 plan, new SecretDigest(plan.lineage()), context.types(), new LocalPaths(context.directory()));
         try (StateLock _ = context.store().lock(name, context.lockTimeout())) {
@@ -117,8 +128,8 @@ public final class ApplyOperation {
             staleCheck.checkSecrets(
                     new DeferredValues(context.resolver(), refresh.outputs()::get, context.redactor()::register));
             State state = withUpdates(stored, plan.metadata().stateUpdates());
-            RefreshView view =
-                    new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+            RefreshView view = new RefreshView(
+                    readBackContext, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
             try (BoundedReadBack boundedReadBack = new BoundedReadBack(readBack, plan, view, stopSignal)) {
                 // The baseline is read during the preflight checks, except in a run that has to be deterministic.
                 if (context.parallelism() == 1) {

@@ -6,6 +6,7 @@ import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,14 @@ interface DelegatingApplyContext extends ApplyContext {
     @Override
     default void sleep(Duration duration) throws InterruptedException {
         view().context().clock().pause(duration);
+        view().context().hosts().forgetReadings();
+    }
+
+    /** Even the first attempt of a wait asks the host. */
+    @Override
+    default Backoff backoff(Duration timeout, Duration delay) {
+        view().context().hosts().forgetReadings();
+        return ApplyContext.super.backoff(timeout, delay);
     }
 
     @Override

@@ -162,9 +162,7 @@ final class StepRunner {
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         while (true) {
             try {
-                return planned.step().isInterruptible()
-                        ? stopSignal.runInterruptibly(() -> planned.step().run(context))
-                        : planned.step().run(context);
+                return attempt(planned, context);
             } catch (ConvergenceException notConverged) {
                 notConverged.output().forEach(context::progress);
                 throw notConverged;
@@ -176,6 +174,27 @@ final class StepRunner {
                         + FailureMessage.of(e));
             }
             stopSignal.runInterruptibly(backoff::awaitNext);
+            view.context().hosts().forgetReadings();
+        }
+    }
+
+    /** A step that disrupts must not rely on an earlier reading, and what it or a failed step has changed may be on any host. */
+    private Entries attempt(PlannedStep planned, StepContext context) throws RemoteException, InterruptedException {
+        Step step = planned.step();
+        boolean sharesReadings = step.changesOnlyItsHost() && planned.effects().isEmpty();
+        if (!sharesReadings) {
+            view.context().hosts().forgetReadings();
+        }
+        boolean succeeded = false;
+        try {
+            Entries outputs =
+                    step.isInterruptible() ? stopSignal.runInterruptibly(() -> step.run(context)) : step.run(context);
+            succeeded = true;
+            return outputs;
+        } finally {
+            if (!sharesReadings || !succeeded) {
+                view.context().hosts().forgetReadings();
+            }
         }
     }
 

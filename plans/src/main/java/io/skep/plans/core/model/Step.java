@@ -65,6 +65,14 @@ public interface Step {
     }
 
     /**
+     * Returns whether this step changes nothing but its own host, and that only with commands and uploads. Such a step shares the
+     * run's readings of the hosts, unless it has effects. Any other step reads afresh, and so do the steps after it.
+     */
+    default boolean changesOnlyItsHost() {
+        return false;
+    }
+
+    /**
      * Returns whether this step mostly waits, in which case the first stop request interrupts it. Other steps are
      * allowed to finish.
      */

@@ -21,6 +21,7 @@ import io.skep.plans.core.state.StateLock;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.readings.RememberingHosts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.UnknownField;
@@ -47,7 +48,7 @@ public final class PlanOperation {
     private final OperationContext context;
 
     public PlanOperation(OperationContext context) {
-        this.context = context;
+        this.context = context.withHosts(new RememberingHosts(context.hosts(), context.clock()::now));
     }
 
     /**
@@ -62,6 +63,8 @@ public final class PlanOperation {
     public PlanResult run(Topology topology, PlanOptions options, Consumer<RefreshSnapshot> onRefresh)
             throws InterruptedException {
         try (StateLock _ = context.store().lock("plan", context.lockTimeout())) {
+            // Whatever was read before the lock was taken may be out of date.
+            context.hosts().forgetReadings();
             Optional<State> stored = context.store().load();
             State loaded = stored.orElseGet(() ->
                     new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
@@ -226,7 +229,7 @@ public final class PlanOperation {
                 new Round(topology, refresh, new Decisions()).pinned().resources());
         List<Record> surveys = new ArrayList<>(refresh.surveys());
         surveys.add(PreloadedServices.read(view));
-        return new RefreshSnapshot(refresh.observed(), refresh.outputs(), refresh.pinned(), surveys);
+        return new RefreshSnapshot(refresh.observed(), refresh.outputs(), refresh.pinned(), surveys, refresh.hosts());
     }
 
     private PlanResult plan(Round round, State state, PlanOptions options, List<Record> surveys) {

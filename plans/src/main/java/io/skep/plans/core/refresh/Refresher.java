@@ -1,5 +1,6 @@
 package io.skep.plans.core.refresh;
 
+import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
@@ -59,12 +60,14 @@ public final class Refresher {
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
      * @param surveys what the order rules read for a plan
+     * @param hosts the connections that the refresh used, which in a plan remember their readings
      */
     public record RefreshSnapshot(
             SortedMap<Address, Observed> observed,
             ResourceOutputs outputs,
             SortedMap<Address, PinnedSpec> pinned,
-            List<Record> surveys) {
+            List<Record> surveys,
+            Hosts hosts) {
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
@@ -173,7 +176,8 @@ public final class Refresher {
                     collectObservations(dependencies.keySet()),
                     outputs,
                     new TreeMap<>(pinned),
-                    pinSpecs && readStored ? survey() : List.of());
+                    pinSpecs && readStored ? survey() : List.of(),
+                    context.hosts());
         }
 
         private List<Record> survey() throws InterruptedException {

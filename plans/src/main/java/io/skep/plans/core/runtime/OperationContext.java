@@ -49,6 +49,27 @@ public record OperationContext(
         rules = List.copyOf(rules);
     }
 
+    /** Returns a copy that reaches the hosts through other connections. */
+    public OperationContext withHosts(Hosts newHosts) {
+        return new OperationContext(
+                directory,
+                dataDirectory,
+                types,
+                rules,
+                store,
+                newHosts,
+                credentials,
+                environment,
+                resolver,
+                listener,
+                clock,
+                lineageGenerator,
+                parallelism,
+                lockTimeout,
+                redactor,
+                providers);
+    }
+
     /** Returns a copy with another state store and data directory. */
     public OperationContext withStore(StateStore newStore, Path newDataDirectory) {
         return new OperationContext(

@@ -91,13 +91,19 @@ public final class EngineDowntime {
 
     /** Fails if the engine is in use and the plan did not declare its restart. A step calls this before it changes any file. */
     public void checkDeclared() throws RemoteException, InterruptedException {
-        if (status.isInUse() && !isDeclared()) {
+        if (!isDeclared() && isInUse()) {
             host.connection().upload(new byte[0], RESTART_MARKER, "0644");
             throw new UserError(
                     host.name()
                             + ": Docker Engine needs a restart that the plan did not show, so it was not restarted. The next plan shows the restart.",
                     NextStep.skep("apply"));
         }
+    }
+
+    /** A step without effects may have the refresh's status, and someone may have started a container since. */
+    private boolean isInUse() throws RemoteException, InterruptedException {
+        return status.isInUse()
+                || (status.daemon().isPresent() && host.readStatus().isInUse());
     }
 
     /** Must precede anything that may stop the engine's containers, such as a package's script or a reboot. */

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,18 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
 
     public EngineFiles readFiles() throws RemoteException, InterruptedException {
         return EngineFiles.read(connection, name);
+    }
+
+    /**
+     * Fails with a retryable error if {@code daemon.json} was edited since it was read, which may have been during the refresh.
+     * Writing a file that is derived from that reading would undo the edit.
+     */
+    public void requireUnedited(EngineFiles read) throws RemoteException, InterruptedException {
+        String current = EngineFiles.readText(connection, EngineFiles.DAEMON_JSON);
+        if (!JsonValues.parseObject(current.isBlank() ? "{}" : current).equals(Optional.of(read.daemonJson()))) {
+            throw new RemoteException(
+                    name + ": " + EngineFiles.DAEMON_JSON + " was edited while skep was about to change it", true);
+        }
     }
 
     /** Backs up the current files and writes the new ones. */

@@ -161,6 +161,7 @@ public record ConfigureEngine(
         if (restarts) {
             downtime.checkDeclared();
         }
+        host.requireUnedited(before);
         host.write(after, before);
         CommandResult validation = host.connection().run(EngineService.VALIDATE);
         if (!validation.isSuccess()) {

@@ -9,4 +9,9 @@ public interface StepOnHost extends Step {
     default Address target() {
         return address().host();
     }
+
+    @Override
+    default boolean changesOnlyItsHost() {
+        return true;
+    }
 }

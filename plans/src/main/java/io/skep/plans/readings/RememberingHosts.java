@@ -1,0 +1,95 @@
+package io.skep.plans.readings;
+
+import io.skep.plans.apply.Hosts;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * The hosts as one plan or apply sees them while it holds the state's lock: each is read once, until something may have
+ * changed it. Thread-safe.
+ *
+ * <p>Only {@link ReadOnlyConnection#prefetch} and {@link ReadOnlyConnection#recall} share readings. Every other read goes
+ * to the host. For example:
+ *
+ * <ol>
+ *   <li>The refresh prefetches the engine's status and {@code daemon.json}. The host is asked for both.
+ *   <li>The preflight checks prefetch the same, and the engine's unit. The host is asked for the unit alone.
+ *   <li>A step prefetches all three, and the host is not asked. The step then uploads a file.
+ *   <li>The next step prefetches all three, and the host is asked for all three.
+ * </ol>
+ *
+ * <p>A connection notices the changes that go through it. The executor calls {@link #forgetReadings} for all others.
+ * docs/decisions/reading-hosts.md has the rules and their reasons.
+ */
+public final class RememberingHosts implements Hosts {
+
+    /** The outputs that decide which machine answers. A refresh may try a host at a second address. */
+    private static final List<String> ROUTE = List.of("address", "port", "user", "via");
+
+    private record RoutedHost(Address host, List<Value> route) {}
+
+    private final Hosts hosts;
+    private final InstantSource clock;
+    private final AtomicLong changesAnywhere = new AtomicLong();
+    private final Map<RoutedHost, RememberingConnection> connections = new ConcurrentHashMap<>();
+
+    public RememberingHosts(Hosts hosts, InstantSource clock) {
+        this.hosts = hosts;
+        this.clock = clock;
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        Looking opened = hosts.connectReadOnly(host, outputs);
+        // A command that watches the hosts gets connections that cannot write, and must see every change.
+        return opened instanceof Connection connection ? remembering(host, outputs, connection) : opened;
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return remembering(host, outputs, hosts.connect(host, outputs));
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        return remembering(host, outputs, hosts.connect(host, outputs, onWait));
+    }
+
+    /** Returns the same object for as long as the underlying connection is the same, because callers key caches by it. */
+    private Connection remembering(Address host, Entries outputs, Connection connection) {
+        RoutedHost key = new RoutedHost(host, ROUTE.stream().map(outputs::get).toList());
+        return connections.compute(
+                key,
+                (_, earlier) -> earlier == null
+                        ? new RememberingConnection(connection, new HostMemory(clock, changesAnywhere))
+                        : earlier.over(connection));
+    }
+
+    @Override
+    public void forgetReadings() {
+        changesAnywhere.incrementAndGet();
+    }
+
+    @Override
+    public void expectBoot(Address host) {
+        hosts.expectBoot(host);
+    }
+
+    @Override
+    public String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        return hosts.learnHostKey(host, outputs, onWait);
+    }
+}
