@@ -152,7 +152,7 @@ public final class EngineSpecReader {
                 .filter(text -> !EngineVersion.isValidConstraint(text))
                 .ifPresent(text ->
                         problems.add("version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")"
-                                + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
+                                + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions, or \">= 28\")"));
         if (hasBlock(values, EngineSource.REPOSITORY)) {
             if (!hasSource(spec, EngineSource.DOCKER)) {
                 problems.add("the repository block applies only to Docker's packages. Set source = \"docker\"");

@@ -150,7 +150,7 @@ public record EngineSpec(
                     optional(
                             "version",
                             new Type.Text(),
-                            "A version, a prefix (\"20.10\" matches 20.10.x) or a range (\"~> 28.5\"). The packages are held at that version."),
+                            "A version, a prefix (\"20.10\" matches 20.10.x) or a range (\"~> 28.5\", \">= 28\"). The packages are held at that version."),
                     optional(
                             EngineSource.ATTRIBUTE,
                             new Type.OneOf(EngineSource.keywords()),

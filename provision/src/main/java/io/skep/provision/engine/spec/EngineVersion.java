@@ -7,18 +7,20 @@ import java.util.stream.IntStream;
 
 /**
  * Matches engine versions against constraints. A constraint is a full version, a prefix or a range. As in Terraform,
- * {@code ~> 28.5} allows 28.5 and any later 28.x, and {@code ~> 28.5.1} allows 28.5.1 and any later 28.5.x.
+ * {@code ~> 28.5} allows 28.5 and any later 28.x, {@code ~> 28.5.1} allows 28.5.1 and any later 28.5.x, and
+ * {@code >= 28} allows 28.0 and every later version.
  */
 public final class EngineVersion {
 
     private static final Pattern RANGE = Pattern.compile("~>\\s*(\\d{1,9}(?:\\.\\d{1,9})+)");
+    private static final Pattern OPEN_RANGE = Pattern.compile(">=\\s*(\\d{1,9}(?:\\.\\d{1,9})*)");
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,9}(?:\\.\\d{1,9})*");
 
     private EngineVersion() {}
 
     /** Returns whether the text is a syntactically valid constraint. */
     public static boolean isValidConstraint(String constraint) {
-        return RANGE.matcher(constraint).matches() || constraint.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
+        return RANGE.matcher(constraint).matches() || isOpenRange(constraint) || constraint.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
     }
 
     /**
@@ -33,6 +35,10 @@ public final class EngineVersion {
     /** Returns whether a package version, with or without an epoch, satisfies a constraint. */
     public static boolean matchesPackage(String constraint, String version) {
         String upstream = withoutEpoch(version);
+        Matcher openRange = OPEN_RANGE.matcher(constraint);
+        if (openRange.matches()) {
+            return Arrays.compare(parseNumbers(upstream), parseNumbers(openRange.group(1))) >= 0;
+        }
         Matcher range = RANGE.matcher(constraint);
         return range.matches()
                 ? isInRange(parseNumbers(range.group(1)), parseNumbers(upstream))
@@ -41,7 +47,7 @@ public final class EngineVersion {
 
     /** Returns whether a version or a constraint starts with a number. */
     public static boolean isKnown(String version) {
-        return parseNumbers(commonPrefix(version)).length > 0;
+        return isOpenRange(version) || parseNumbers(commonPrefix(version)).length > 0;
     }
 
     /**
@@ -55,6 +61,10 @@ public final class EngineVersion {
                 && Arrays.compare(numbers, newestOf(last)) <= 0;
     }
 
+    private static boolean isOpenRange(String constraint) {
+        return OPEN_RANGE.matcher(constraint).matches();
+    }
+
     private static int[] newestOf(String prefix) {
         int[] given = parseNumbers(prefix);
         return IntStream.range(0, 3)
@@ -66,6 +76,9 @@ public final class EngineVersion {
      * Returns the prefix shared by all versions that a constraint allows, such as {@code 28.5} for {@code ~> 28.5.1}.
      */
     private static String commonPrefix(String constraint) {
+        if (isOpenRange(constraint)) {
+            return "";
+        }
         Matcher range = RANGE.matcher(constraint);
         return range.matches() ? range.group(1).replaceFirst("\\.\\d+$", "") : withoutEpoch(constraint);
     }

@@ -38,6 +38,12 @@ class VersionNoteTest {
         assertThat(Topic.ENCRYPTION.covers(version)).isEqualTo(covered);
     }
 
+    @Test
+    void an_open_range_has_only_the_problems_that_no_version_has_fixed() {
+        assertThat(Topic.SOCKET_CLIENTS.covers(">= 28")).isTrue();
+        assertThat(Topic.ENCRYPTION.covers(">= 28")).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"28.2", "28.2.2", "28.2.2+dfsg1-1", "5:28.2.1-1~debian.12~bookworm", "~> 28.2.1"})
     void finds_a_bad_version_in_any_notation(String version) {

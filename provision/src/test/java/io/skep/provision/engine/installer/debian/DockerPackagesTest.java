@@ -124,6 +124,9 @@ class DockerPackagesTest {
         "~> 28.5, 5:29.0.0-1~debian.12~bookworm, false",
         "~> 28.5.1, 5:28.5.2-1~debian.12~bookworm, true",
         "~> 28.5.1, 5:28.6.0-1~debian.12~bookworm, false",
+        ">= 28, 5:29.7.0-1~debian.12~bookworm, true",
+        ">= 28.5.2, 5:28.5.2-1~debian.12~bookworm, true",
+        ">=28.5, 5:28.4.9-1~debian.12~bookworm, false",
         "~>28.5.10, 5:28.5.9-1~debian.12~bookworm, false",
     })
     void matches_a_version_by_prefix_or_range(String requested, String version, boolean expected) {
