@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.Main;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.manual.ManualPage.PageBlock;
 import io.skep.cli.scenarios.cluster.AdoptTest;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
@@ -17,6 +18,7 @@ import io.skep.plans.simulated.Fate;
 import io.skep.swarm.compose.ShellWords;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,13 +29,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The directory and the hosts in which a page's example runs. Every host is simulated, whichever driver it names. */
 final class ExampleProject implements AutoCloseable {
     private static final Path STARTING_POINTS = ManualPage.home().resolve("cli/system-tests/src/test/resources/manual");
     private static final Terminal TERMINAL = new Terminal(false, true, AnsiStyle.PLAIN, TextWidth.ofTerminal(110));
+    private static final Terminal PIPE = new Terminal(false, false, AnsiStyle.PLAIN, TextWidth.ofTerminal(110));
 
     /** What a page shows in place of the temporary directory. */
     private static final String SHOWN_DIRECTORY = "/home/me/shop";
@@ -54,12 +57,8 @@ final class ExampleProject implements AutoCloseable {
         Files.writeString(directory.resolve(name), text);
     }
 
-    /** Applies a diff without headers, whose old lines must occur once in the file. */
-    void patch(String name, String diff) throws IOException {
-        String text = Files.readString(directory.resolve(name));
-        String before = linesExcept('+', diff);
-        assertThat(text).as("the lines that the diff changes in " + name).containsOnlyOnce(before);
-        write(name, text.replace(before, linesExcept('-', diff)));
+    void edit(String name, PageBlock diff) throws IOException {
+        write(name, diff.applyTo(Files.readString(directory.resolve(name))));
     }
 
     /** Runs a line of a {@code console} block. The result's output has both streams, as a terminal shows them. */
@@ -70,8 +69,15 @@ final class ExampleProject implements AutoCloseable {
             environment.put(assignment[0], assignment[1]);
             return new RunResult(0, "", "");
         }
+        if (words.getFirst().equals("echo")) {
+            assertThat(words.subList(2, 4)).as("the pipe of: " + commandLine).containsExactly("|", "skep");
+            byte[] input = (words.get(1) + "\n").getBytes(StandardCharsets.UTF_8);
+            return skep(words.subList(4, words.size()), PIPE, _ -> new ByteArrayInputStream(input));
+        }
         assertThat(words.getFirst()).as("the program of: " + commandLine).isIn("skep", "cat");
-        return words.getFirst().equals("cat") ? cat(words.get(1)) : skep(words.subList(1, words.size()));
+        return words.getFirst().equals("cat")
+                ? cat(words.get(1))
+                : skep(words.subList(1, words.size()), TERMINAL, TypedYes::new);
     }
 
     /** Runs one line of a page's hidden steps. {@code docs/development/manual.md} lists them. */
@@ -132,26 +138,18 @@ final class ExampleProject implements AutoCloseable {
         }
     }
 
-    private RunResult skep(List<String> arguments) {
+    private RunResult skep(List<String> arguments, Terminal terminal, Function<StringWriter, InputStream> input) {
         StringWriter screen = new StringWriter();
         PrintWriter writer = new PrintWriter(screen);
         Components components = Components.real().simulateAllHosts(fleet);
         CommandContext context = new CommandContext(
-                new TypedYes(screen), writer, writer, environment, _ -> TERMINAL, clock, () -> components);
+                input.apply(screen), writer, writer, environment, _ -> terminal, clock, () -> components);
         List<String> inDirectory = new ArrayList<>(List.of("-chdir=" + directory));
         inDirectory.addAll(arguments);
         int exit = Main.run(inDirectory, context);
         String output =
                 screen.toString().replace(" -chdir=" + directory, "").replace(directory.toString(), SHOWN_DIRECTORY);
         return new RunResult(exit, output, "");
-    }
-
-    /** Returns the old or the new side of a diff. */
-    private static String linesExcept(char marker, String diff) {
-        return diff.lines()
-                .filter(line -> line.indexOf(marker) != 0)
-                .map(line -> line.isEmpty() ? "\n" : line.substring(1) + "\n")
-                .collect(Collectors.joining());
     }
 
     /** Answers a question with "yes", which a terminal echoes. */

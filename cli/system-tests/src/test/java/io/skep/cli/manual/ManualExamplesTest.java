@@ -118,7 +118,7 @@ class ManualExamplesTest {
         if (block.language().equals(ManualPage.HIDDEN_STEPS)) {
             runHiddenSteps(block);
         } else if (file.isPresent() && block.language().equals("diff")) {
-            project.patch(file.get(), block.body());
+            project.edit(file.get(), block);
         } else if (file.isPresent()) {
             project.write(file.get(), block.body());
         }

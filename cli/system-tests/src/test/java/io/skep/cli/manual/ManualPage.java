@@ -1,5 +1,7 @@
 package io.skep.cli.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A Markdown page with its code blocks and its hidden steps, in the order of the text. */
@@ -30,6 +33,21 @@ public record ManualPage(Path file, String text) {
                     .filter(option -> option.startsWith(name + "="))
                     .map(option -> option.substring(name.length() + 1))
                     .findFirst();
+        }
+
+        /** Applies this block, a diff without headers, to a text in which its old lines occur once. */
+        public String applyTo(String text) {
+            String before = linesExcept('+');
+            assertThat(text).as("the lines that the diff changes").containsOnlyOnce(before);
+            return text.replace(before, linesExcept('-'));
+        }
+
+        /** Returns the old or the new side of a diff. */
+        private String linesExcept(char marker) {
+            return body.lines()
+                    .filter(line -> line.indexOf(marker) != 0)
+                    .map(line -> line.isEmpty() ? "\n" : line.substring(1) + "\n")
+                    .collect(Collectors.joining());
         }
     }
 
