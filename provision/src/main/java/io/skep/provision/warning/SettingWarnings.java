@@ -170,7 +170,7 @@ public final class SettingWarnings {
             Risk.LOCKOUT,
             "untested-until-boot",
             "Change is untested until a boot",
-            "skep puts a change that could lock it out on trial, and the host undoes it unless skep can"
+            "If a change could lock skep out, the host undoes the change unless skep can"
                     + " log in again. This change to the network, the firewall or the login takes effect only at the"
                     + " next boot, when nothing undoes it.",
             "Make it take effect in the apply: name the unit that reads the file in `restart`, or give"

@@ -20,7 +20,9 @@ public final class EngineVersion {
 
     /** Returns whether the text is a syntactically valid constraint. */
     public static boolean isValidConstraint(String constraint) {
-        return RANGE.matcher(constraint).matches() || isOpenRange(constraint) || constraint.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
+        return RANGE.matcher(constraint).matches()
+                || isOpenRange(constraint)
+                || constraint.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
     }
 
     /**

@@ -140,7 +140,7 @@ public final class LockoutGuard {
                 .filter(_ -> !restartsAccess)
                 .map(path -> atNextBoot(
                         path + " takes effect at the next boot",
-                        "If a unit reads it, name that in \"restart\", so that the change goes on trial."));
+                        "If a unit reads it, name that in \"restart\", so that the apply tests the change."));
     }
 
     public static Diagnostic atNextBoot(String what, String hint) {

@@ -315,7 +315,7 @@ public record UnitSetting(
         } else if (LockoutGuard.isAccessUnit(unit()) && !state.fixed() && boots != state.boots() && boots != runs) {
             change.warn(LockoutGuard.atNextBoot(
                     unit() + (boots ? " first starts" : " stays off") + " at the next boot",
-                    "Give \"running\" the value of \"enabled\", so that the change goes on trial."));
+                    "Give \"running\" the value of \"enabled\", so that the apply tests the change."));
         }
     }
 

@@ -11,10 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the short view shows of a resource that is destroyed: the values that say which one it is and where its data lies. */
+/**
+ * What the short view shows of a resource that is destroyed: the values that say which one it is, where its data lies,
+ * and what removing a host setting does to the host.
+ */
 final class DeletionRows {
     private static final List<String> IDENTIFYING =
             List.of("name", "names", "image", "host", "driver", "role", "path", "device", "repository");
+
+    private static final String ON_REMOVAL = "on_removal";
 
     private DeletionRows() {}
 
@@ -30,6 +35,7 @@ final class DeletionRows {
         List<DiffRow> rows = new ArrayList<>();
         IDENTIFYING.forEach(name -> rows.addAll(rowsOf(name, before.get(name))));
         rows.addAll(rowsOf("volumes", mountSources(before)));
+        rows.addAll(rowsOf(ON_REMOVAL, before.get(ON_REMOVAL)));
         return rows.isEmpty() ? Optional.empty() : Optional.of(rows);
     }
 

@@ -64,7 +64,9 @@ class TutorialTest {
         for (ShownCommand shown : ShownCommand.parse(session.body())) {
             String output = run(shown.command());
             if (!shown.shows(output)) {
-                outputs.fail("%s shows other output than this:%n%s", place, shown.showing(output).toText());
+                outputs.fail(
+                        "%s shows other output than this:%n%s",
+                        place, shown.showing(output).toText());
             }
         }
     }
