@@ -36,6 +36,9 @@ public final class BuildsBeforeDisruptions implements OrderRule {
             Optional<Address> replaced = buildHost
                     .map(host -> host.engine())
                     .filter(engine -> context.change(engine) instanceof Change.Replace);
+            // Normally every disruptive step waits for the build. If the build host's engine is replaced, the build
+            // waits for the new engine instead. The plan is rejected if it then replaces other nodes too, because those
+            // nodes need the image.
             if (replaced.isEmpty()) {
                 graph.preferAll(
                         graph.steps().stream()

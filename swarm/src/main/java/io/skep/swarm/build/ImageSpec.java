@@ -101,8 +101,9 @@ record ImageSpec(
     }
 
     /**
-     * Returns the digest of a context that needs BuildKit. Earlier releases let the legacy builder build it, and an image
-     * of theirs must not pass for this build.
+     * Returns the digest of a context that needs BuildKit. Earlier releases of skep built such a context with the
+     * legacy builder, and used the plain digest. A different digest keeps skep from taking one of those images for the
+     * BuildKit build.
      */
     static String withBuildKit(String digest) {
         return Sha256.hex(("buildkit " + digest).getBytes(StandardCharsets.UTF_8))

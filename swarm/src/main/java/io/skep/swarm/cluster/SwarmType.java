@@ -51,8 +51,13 @@ import tools.jackson.databind.JsonNode;
 public final class SwarmType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable, LineageSource {
 
     /**
-     * The observed attribute that marks an abandoned swarm: a run was interrupted before the swarm's first node was
-     * stored, and that node is no longer in the topology. It also marks an {@link AbandonedSwarm}.
+     * The observed attribute that marks a swarm which skep has given up. This happens in two ways:
+     *
+     * <ul>
+     *   <li>A run initialized the swarm and was interrupted before it stored the first node. The user then removed that
+     *       node from the topology.
+     *   <li>A destroy recorded the swarm as an {@link AbandonedSwarm}, in order to delete all of its machines.
+     * </ul>
      */
     private static final String ABANDONED = "abandoned";
 

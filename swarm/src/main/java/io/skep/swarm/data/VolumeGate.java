@@ -39,7 +39,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stops and starts the services of some volumes, by moving the node labels that they are {@linkplain LocalVolumeSpec constrained to}. */
+/**
+ * Stops and starts the services of some volumes by moving node labels. A volume's <em>gate</em> is the node label that
+ * its services are {@linkplain LocalVolumeSpec constrained to}. The gate is closed while no node has the label.
+ */
 final class VolumeGate {
 
     private static final Duration STOP_MARGIN = Duration.ofSeconds(30);
@@ -105,7 +108,9 @@ final class VolumeGate {
         return running;
     }
 
-    /** Returns whether the services would be parted from no other data on another node. */
+    /**
+     * Returns whether these volumes are the only local volumes of the services, so that a move leaves no data behind.
+     */
     boolean hasOnlyDeclaredData() {
         return services.stream()
                 .allMatch(service -> names.containsAll(LocalVolumes.of(service).names()));
@@ -149,7 +154,10 @@ final class VolumeGate {
         }
     }
 
-    /** A service lacks the constraint if the apply that declared the volume was interrupted. */
+    /**
+     * Forces new tasks, and adds any gate constraint that is missing. A constraint is missing if the apply that
+     * declared the volume was interrupted.
+     */
     private ObjectNode requeue(SwarmService service, ObjectNode spec) {
         mounted(service)
                 .map(LocalVolumeSpec::constraint)

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 /**
  * Decides through which hosts a plan takes each declared volume. Has no side effects.
  *
- * <p>A host is destroyed before its successor is created, so a volume waits on a stand-in meanwhile. All routes follow one order of
- * the hosts that leave, which is why they cannot contradict each other.
+ * <p>A replaced host is destroyed before its successor is created, so its volumes wait on another host meanwhile. All
+ * routes assume the same order of the hosts that leave, so no two routes contradict each other.
  */
 final class VolumeRoutes {
 
@@ -49,6 +49,7 @@ final class VolumeRoutes {
     /**
      * One move of a group.
      *
+     * @param parked whether the group's services cannot run on {@code to}, so that the data only waits there
      * @param turn how many of the leaving hosts have left by then
      */
     record Leg(SortedSet<Address> from, Address to, boolean parked, int turn) {
@@ -70,7 +71,8 @@ final class VolumeRoutes {
         this.survey = VolumeSurvey.of(context);
         this.desired = LocalVolumeSpec.desired(context);
         List<String> canaries = SwarmSpec.desired(context).upgrade().canary();
-        // As the disruption rules would have it.
+        // The order in which the disruption rules take hosts out of service. False sorts first, so hosts that keep a
+        // node come before those that lose it, then canaries before other hosts, then workers before managers.
         this.leaving = context.addresses(Kinds.HOST).stream()
                 .filter(host -> leaves(context, host))
                 .sorted(Comparator.comparing((Address host) ->
@@ -124,11 +126,16 @@ final class VolumeRoutes {
                 .toList();
     }
 
-    /** Returns the group of a volume. One that is new, replaced or restored is alone, and goes straight to its host. */
+    /**
+     * Returns the group of a volume. A new, replaced or restored volume forms a group of its own, and goes straight to
+     * its host.
+     */
     Group groupOf(Address volume) {
         LocalVolumeSpec spec = Objects.requireNonNull(desired.get(volume));
         SortedMap<Address, LocalVolumeSpec> volumes = new TreeMap<>(Map.of(volume, spec));
         SortedSet<Address> services = new TreeSet<>();
+        // Add the volumes that share a service with the group and have the same destination, until the group stops
+        // growing.
         for (int size = 0; size < volumes.size(); ) {
             size = volumes.size();
             for (Address service : context.addresses(Kinds.SERVICE)) {
@@ -164,6 +171,7 @@ final class VolumeRoutes {
     private List<Leg> route(Group group, Address destination) {
         SortedSet<Address> holders =
                 group.volumes().keySet().stream().map(this::holderOf).collect(Collectors.toCollection(TreeSet::new));
+        // The destination can take the data right after its own turn, or from the start (0) if it does not leave.
         int arrival = leaving.indexOf(destination) + 1;
         List<Leg> legs = new ArrayList<>();
         for (int turn = 0; turn < arrival; turn++) {
@@ -190,6 +198,8 @@ final class VolumeRoutes {
         for (PlannedNode node : PlannedNode.all(context)) {
             Address host = node.address().host();
             int position = leaving.indexOf(host);
+            // A host can take the data if it never leaves (position -1), if its turn is over, or if its turn is still
+            // to come and it is in service.
             boolean usable = position < turn || (position > turn && isInService(host));
             if (usable && context.desiredAddresses(Kinds.NODE).contains(node.address())) {
                 boolean runs = (position < turn ? node.after() : node.before())

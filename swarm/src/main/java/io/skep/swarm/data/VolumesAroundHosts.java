@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Moves a declared volume before its host is drained, and brings it to a host only when that has joined. The outages
- * follow these edges, but still take the nodes one at a time.
+ * Orders the move of a declared volume: before its old host is drained, and after its new host has joined. Node outages
+ * respect this order, and still take the nodes one at a time.
  */
 public final class VolumesAroundHosts implements OrderRule {
 
@@ -36,7 +36,10 @@ public final class VolumesAroundHosts implements OrderRule {
         return errors;
     }
 
-    /** A service whose source comes from another resource has no dependency on the volume that it may name. */
+    /**
+     * Makes a service wait for a volume that it may mount but does not depend on. If the source of a mount comes from
+     * another resource, the plan has no dependency between the service and the volume.
+     */
     private static void orderLateMounts(StepGraph graph, PlanContext context, Address volume, LocalVolumeSpec spec) {
         List<Node> steps = graph.steps(volume);
         for (Address address : steps.isEmpty() ? List.<Address>of() : context.desiredAddresses(Kinds.SERVICE)) {
@@ -50,8 +53,11 @@ public final class VolumesAroundHosts implements OrderRule {
     }
 
     /**
-     * A service lets go of a volume before that is removed, and uses a replaced one only afterwards. If its update waits for the
-     * successor of the volume's host, the removal comes first, and stops the service until then.
+     * Orders services around the removal or replacement of a volume. A service that keeps the mount waits for the new
+     * volume. A service that drops the mount is updated before the removal.
+     *
+     * <p>That update may itself wait for the replacement of the volume's host. The removal then comes first, and the
+     * service is down until its update.
      */
     private static void orderRemoval(StepGraph graph, PlanContext context, Address volume) {
         List<Node> steps = graph.steps(volume);
@@ -94,7 +100,8 @@ public final class VolumesAroundHosts implements OrderRule {
                 Node step = steps.get(index);
                 ordered &= orderLeg(graph, context, routes, group.legs().get(index), step);
                 if (!leading.equals(steps)) {
-                    // The leader moves this volume between its own steps.
+                    // The step of the group's first volume moves all volumes of the group. It must run after this
+                    // volume's previous step, and before this volume's step for the same leg.
                     int position = graph.steps(volume).indexOf(step);
                     ordered &= position == 0
                             || graph.prefer(
@@ -134,7 +141,8 @@ public final class VolumesAroundHosts implements OrderRule {
                     continue;
                 }
                 if (routes.hasLeftBy(host, leg)) {
-                    // Only a new member is of no use before its steps.
+                    // The move waits for the host's steps. If it cannot, that is an error unless the resource is only
+                    // updated, because an updated resource is usable before its steps too.
                     ordered &= graph.prefer(step, own.getLast()) || context.change(resource) instanceof Change.Update;
                 } else if (context.change(resource) instanceof Change.Create
                         && (resource.is(Kinds.PACKAGE) || resource.is(Kinds.RESTIC))) {

@@ -108,7 +108,11 @@ public record TaskTemplate(JsonNode json) {
         return json.path("Networks").valueStream().map(TaskTemplate::networkId).toList();
     }
 
-    /** Replaces the attachments to former networks. If the current network has none, it takes over the first of them. */
+    /**
+     * Moves the template from replaced networks to their successor. If the template is not attached to {@code
+     * currentId} yet, its first attachment to one of {@code formerIds} is pointed there and keeps its settings. All
+     * other attachments to {@code formerIds} are removed.
+     */
     public void moveToNetwork(Set<String> formerIds, String currentId) {
         if (json.path("Networks") instanceof ArrayNode attachments) {
             for (JsonNode attachment : attachments) {

@@ -362,7 +362,8 @@ public final class FakeSwarm {
         }
         boolean nodesChanged = raft.pollMembershipChanged();
         if (nodesChanged) {
-            // Earlier releases saved nodes without a platform and without engine labels.
+            // A simulation that an earlier release of skep saved has nodes with no platform and no engine labels, so
+            // describe those nodes again.
             store.list("nodes").stream()
                     .filter(node -> !node.path("Description").has("Platform"))
                     .forEach(node -> describe(FakeStore.idOf(node)));

@@ -18,7 +18,10 @@ import java.util.Optional;
  */
 public final class FormerMember {
 
-    /** The output of a node whose ID passed to another host when a backup was restored there. */
+    /**
+     * The output that keeps the ID which a node lost in a restore. If a backup of host A is restored on host B, then B
+     * takes over the node ID of A, and A has that ID only in this output.
+     */
     public static final String FORMER_ID = "former_node_id";
 
     private FormerMember() {}
@@ -34,7 +37,9 @@ public final class FormerMember {
         }
         String id = identity.get().nodeId();
         Optional<NodeView> entry = manager.engine().findNode(id);
-        // The state may have the restored machine under its previous name too. That machine has the entry's address.
+        // After a restore on another host, the managers still list this ID, but the entry describes that other host.
+        // The exception is one machine that the state has under two names: the name that was backed up and the name
+        // that was restored. That machine has the address of the manager or of the entry, and is still a member.
         boolean restoredElsewhere =
                 NodeOutputs.stored(context, node).formerNodeId().equals(Optional.of(id))
                         && !manager.membership().address().equals(membership.address())

@@ -125,8 +125,11 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
     }
 
     /**
-     * Returns the step that fixes a manager's stale advertised address, if this node joins first. The manager must be
-     * demoted and promoted again, and this node acts as the manager in the meantime. Only a manager that was alone when it moved or was restored has a stale address.
+     * Returns the step that fixes a manager's {@link StaleAddress}, if this node joins first.
+     *
+     * <p>When a swarm's only manager moves to a new address or is restored on another host, its Raft log keeps the old
+     * address. To renew the address, the manager must be demoted and promoted again. That needs a second node, so the
+     * first node that joins acts as the manager in the meantime.
      */
     private List<Step> stepsAfterFirstJoin() {
         // An interrupted run may have left the address renewal unfinished, so repeat it. It does nothing if no address

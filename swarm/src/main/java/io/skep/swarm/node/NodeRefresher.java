@@ -30,7 +30,25 @@ import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Refreshes a node from two sources: the managers' entry for it, and the host's own view of its membership. */
+/**
+ * Refreshes a node from two sources: the managers' entry for it, and the host's own view of its membership.
+ *
+ * <p>Usually the two agree, and the node is present or absent. These are the special cases:
+ *
+ * <ul>
+ *   <li>{@link AbandonedSwarm}: a destroy gave up the whole swarm and did not finish. The node is absent, whatever its
+ *       host reports.
+ *   <li>{@link FormerMember}: the swarm goes on without the host, for example after a recovery, but the host still
+ *       considers itself a member. The node is present but not joined if the state has its ID, or if the node is in the
+ *       state and its host is still a manager. Otherwise the node is absent.
+ *   <li>Second swarm: former members have elected a leader of their own. Each such manager is reported as a former
+ *       member with {@link NodeDocument#SECOND_SWARM} set.
+ *   <li>{@link StaleMember}: the state no longer has the host's membership, and the managers that the host remembers
+ *       have all left its old swarm. The node is absent, and a join makes the host leave first.
+ *   <li>{@link ForeignSwarm}: the host is in a swarm that this state does not know. The node is foreign, so the user
+ *       has to decide what happens to the host.
+ * </ul>
+ */
 final class NodeRefresher {
     private NodeRefresher() {}
 
@@ -98,6 +116,8 @@ final class NodeRefresher {
         boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
         boolean unlockable = locked && manager.membership().cluster().isAutolocked();
+        // desired() is what the topology says now. spec() is what the last apply stored, if it stored anything. The lock
+        // is reported as an error only if neither manages autolock, so a plan that removes the setting can still unlock.
         boolean autolockUnmanaged = target.desired()
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();
@@ -106,8 +126,10 @@ final class NodeRefresher {
                     + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block"
                     + " and run `skep apply` to unlock it");
         }
-        boolean joined =
-                (locked ? unlockable : isSameNode(localView, id, entry.get())) && !hasMoved(context, target, localView);
+        // A locked engine does not report its node ID, so the IDs cannot be compared. If the swarm has an unlock key,
+        // unlocking brings the node back, so the node counts as joined. Without a key, the host has to join again.
+        boolean isMember = locked ? unlockable : isSameNode(localView, id, entry.get());
+        boolean joined = isMember && !hasMoved(context, target, localView);
         Entries values = withStaleAddress(
                 NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView);
         if (joined && localView instanceof LocalView.Reported(Membership membership) && membership.isOnlyManager()) {
@@ -132,20 +154,24 @@ final class NodeRefresher {
                 : new Observed.Absent();
     }
 
+    /** Reports a host that still considers itself a member as a worker that is present but not joined. */
     private static Observed observeFormerMember(RefreshTarget target, Membership membership) {
+        // The managers have no entry for this host, so a placeholder stands in. Its role is worker even if the host
+        // acts as a manager, because the host is no manager of this swarm.
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", NodeSpec.WORKER);
         Entries values = NodeDocument.observedValues(new NodeView(entry), false, false, target);
+        boolean managesSecondSwarm = membership.isManager() && !membership.isLeaderless();
         return new Observed.Present(
-                membership.isManager() && !membership.isLeaderless()
-                        ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true))
-                        : values,
+                managesSecondSwarm ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true)) : values,
                 target.outputs().with("role", Values.text(NodeSpec.WORKER)));
     }
 
     /**
-     * Returns whether the node's ID now belongs to the host on which a backup was restored. Earlier releases left it in the
-     * state for both nodes.
+     * Returns whether the node's ID now belongs to another host, on which a backup was restored.
+     *
+     * <p>If a backup of host A is restored on host B, then B takes over A's node ID. Earlier releases of skep left that
+     * ID in the state for both A and B. Without this check, A would be reported with the managers' entry for B.
      */
     private static boolean isRestoredElsewhere(ReadContext context, Address node, String id, LocalView localView) {
         boolean inNoSwarm = localView instanceof LocalView.NoEngine
@@ -194,8 +220,9 @@ final class NodeRefresher {
                         && target.stored().isPresent()) {
                     yield observeFormerMember(target, membership);
                 }
-                // A host that has its former ID but is no former member is the restored machine under its previous
-                // name.
+                // A restore under another host name moves the node's ID to former_node_id. If this host still reports
+                // that ID and is not a former member, then both names in the topology refer to the same machine. The
+                // membership belongs to the name that was restored, so this node is absent.
                 boolean hasFormerId =
                         NodeOutputs.of(target.outputs()).formerNodeId().equals(Optional.of(membership.nodeId()));
                 if (former.isPresent() || hasFormerId || membership.isInactive() || membership.isJoinIncomplete()) {
@@ -215,6 +242,7 @@ final class NodeRefresher {
         };
     }
 
+    /** Refreshes a node when this state's swarm does not exist: it was never created, or all its managers are gone. */
     private static Observed observeWithoutSwarm(
             ReadContext context, Address node, LocalView localView, Optional<String> storedId)
             throws RemoteException, InterruptedException {
@@ -222,6 +250,8 @@ final class NodeRefresher {
             case LocalView.NoEngine() -> new Observed.Absent();
             case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
             case LocalView.Reported(Membership membership) -> {
+                // A host that still reports the stored node ID is left over from the swarm that is gone. The host is in
+                // no foreign swarm, and its membership ended with the managers, so the node is absent.
                 boolean isStoredNode =
                         storedId.filter(membership.nodeId()::equals).isPresent();
                 yield membership.isInactive()

@@ -131,7 +131,10 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         this(outageSteps, SwarmTeardown.NEVER);
     }
 
-    /** Creates the type, for plans that may abandon the swarm. */
+    /**
+     * Creates the type for plans that may abandon the swarm. Such a plan deletes the machine of every node, so no node
+     * is drained or leaves first.
+     */
     public NodeType(OutageSteps outageSteps, SwarmTeardown teardown) {
         this.outageSteps = outageSteps;
         this.teardown = teardown;

@@ -29,8 +29,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Observes and plans around an only manager whose host has a new address. It cannot rejoin like other nodes, and needs
- * no change while it is alone. Its address is updated once workers are cut off or a node is about to join.
+ * Handles a swarm's only manager after its host got a new address. Other nodes rejoin after such a move, but the only
+ * manager has no manager to join through. The old address does no harm while the manager is alone, so skep updates the
+ * address once workers are cut off or a node is about to join.
  */
 public final class OnlyManagerAddress {
 
@@ -64,7 +65,10 @@ public final class OnlyManagerAddress {
         return isStale(result) && workersReady.contains(false) ? result.with(CUT_OFF, Values.bool(true)) : result;
     }
 
-    /** Returns the differences of a node. Those in the addresses of a moved only manager are resolved in place. */
+    /**
+     * Revises the differences of a node. If the only manager has moved, its address attributes are updated in place. If
+     * workers are cut off from it, an added difference makes the plan update its address.
+     */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
         ObservedNode node = ObservedNode.of(observed);
         List<Difference> revised = new ArrayList<>();

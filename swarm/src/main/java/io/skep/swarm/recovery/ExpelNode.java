@@ -13,11 +13,19 @@ import io.skep.swarm.manager.NodeSpec;
 import java.util.Map;
 
 /**
- * Records in the state that a manager is not part of the recovered swarm. If it returns with enough others to elect a
- * leader, their swarm has the same ID as the recovered one, and only the state tells which of the two skep must use.
+ * Records in the state that a manager is not part of the recovered swarm, by storing its role as "worker". The step
+ * changes no host.
  *
- * @param address the manager's node
- * @param survivorId the node ID of the remaining manager, which a restored host takes from the host that was backed up
+ * <p>A recovery or a restore continues the swarm on one manager, the survivor. The other managers keep their Raft logs.
+ * If enough of them come back, they elect a leader and run a second swarm with the same swarm ID. skep looks for the
+ * swarm on the hosts that the state lists as managers, so the stored role keeps skep away from that second swarm.
+ *
+ * <p>The expelled node can have the survivor's node ID: if a backup of host A is restored on host B, then B takes over
+ * A's ID. The step then moves A's ID to the output {@link FormerMember#FORMER_ID}, so that no two nodes in the state
+ * have the same ID.
+ *
+ * @param address the node to expel
+ * @param survivorId the node ID of the survivor
  */
 public record ExpelNode(Address address, String survivorId) implements ClusterStep, Step.Harmless {
 

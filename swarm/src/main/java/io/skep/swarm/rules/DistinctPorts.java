@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Ensures that each routing mesh port belongs to only one service. The rule rejects a plan in which two services
@@ -47,24 +48,30 @@ public final class DistinctPorts implements OrderRule {
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             boolean isCreatedOrUpdated = !createOrUpdateSteps(graph, service).isEmpty();
-            for (PortClaim claim : claims(
-                    service,
-                    isCreatedOrUpdated
-                            ? context.spec(service).orElse(Entries.NONE)
-                            : observedValues(context, service))) {
+            // A service that the plan leaves alone, for example because of -target, keeps the ports that it has now.
+            Entries valuesAfterApply =
+                    isCreatedOrUpdated ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service);
+            for (PortClaim claim : claims(service, valuesAfterApply)) {
                 List<PortClaim> others = claimsByPort.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
-                others.stream()
+                // A conflict between two unchanged services is tolerated, because this plan does not cause it.
+                Optional<PortClaim> conflicting = others.stream()
                         .filter(claim::conflictsWith)
                         .filter(other -> isCreatedOrUpdated
                                 || !createOrUpdateSteps(graph, other.service()).isEmpty())
-                        .findFirst()
-                        .ifPresent(other -> errors.add(duplicatePortError(context, other, claim)));
+                        .findFirst();
+                if (conflicting.isPresent()) {
+                    errors.add(duplicatePortError(context, conflicting.get(), claim));
+                }
                 others.add(claim);
             }
         }
         return errors.isEmpty() ? orderHandovers(graph, context, claimsByPort) : errors;
     }
 
+    /**
+     * Makes each service that takes over a port wait for the step that releases the port. Returns an error for each
+     * handover that cannot be ordered that way.
+     */
     private static List<Diagnostic> orderHandovers(
             StepGraph graph, PlanContext context, Map<String, List<PortClaim>> claimsByPort) {
         List<Diagnostic> errors = new ArrayList<>();
@@ -73,7 +80,9 @@ public final class DistinctPorts implements OrderRule {
             if (releasingStep.step() instanceof RemoveService || releasingStep.step() instanceof UpdateService) {
                 for (PortClaim held : claims(service, observedValues(context, service))) {
                     for (Node claimingStep : claimingSteps(graph, held, claimsByPort)) {
-                        graph.prefer(claimingStep, releasingStep);
+                        // prefer() adds no edge if the releasing step already waits for the claiming step. The port
+                        // would then be claimed while it is still in use, so the plan is rejected.
+                        graph.prefer(/* later= */ claimingStep, /* earlier= */ releasingStep);
                         if (!graph.comesAfter(claimingStep, releasingStep)) {
                             errors.add(portInUseError(
                                     context, held, claimingStep.step().address()));

@@ -33,6 +33,8 @@ public final class DistinctSubnets implements PlanCheck {
         }
         networkSubnets.sort(Comparator.comparing(NetworkSubnet::subnet, Cidr::compareTo));
         List<Diagnostic> diagnostics = new ArrayList<>();
+        // Two subnets are either disjoint or nested. In sorted order, it is therefore enough to compare each subnet
+        // with the most recent one that no earlier subnet contains.
         Optional<NetworkSubnet> widest = Optional.empty();
         for (NetworkSubnet candidate : networkSubnets) {
             Optional<NetworkSubnet> overlapping =

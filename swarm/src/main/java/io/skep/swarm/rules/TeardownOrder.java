@@ -22,8 +22,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Orders the end of an {@link AbandonedSwarm}. What may have data elsewhere is removed while the swarm still works. The
- * swarm is then abandoned, and all hosts are deleted at once. The swarm and its other objects leave the state last.
+ * Orders a destroy that deletes all machines of the swarm (see {@link AbandonedSwarm}). Volumes and services that may
+ * have data outside those machines are removed first, while the swarm still works. The swarm is then recorded as
+ * abandoned, and all hosts are deleted at once. The swarm and its other objects leave the state last.
  */
 public final class TeardownOrder implements OrderRule {
 
@@ -77,7 +78,10 @@ public final class TeardownOrder implements OrderRule {
                                 + ". The hosts keep their images and volumes."));
     }
 
-    /** The Docker provider cannot remove what it has in the swarm once that is gone, however the swarm ends. */
+    /**
+     * Destroys the Docker provider's services, secrets, configs and networks before the swarm ends. The provider cannot
+     * remove them once the swarm is gone.
+     */
     private static void destroyProviderObjectsFirst(StepGraph graph, PlanContext context) {
         List<Node> teardown = Stream.concat(Stream.of(Cluster.ADDRESS), context.addresses(Kinds.NODE).stream())
                 .flatMap(address -> graph.steps(address).stream().limit(1))
@@ -97,7 +101,10 @@ public final class TeardownOrder implements OrderRule {
                 || graph.steps(Cluster.ADDRESS).stream().anyMatch(node -> node.step() instanceof AbandonSwarm);
     }
 
-    /** A host leaves while its engine runs: after that is started, and before it is removed. */
+    /**
+     * Makes a host leave while its engine runs: after the steps that start the host or engine, and before those that
+     * remove either.
+     */
     private static void orderLeave(StepGraph graph, PlanContext context, Node leave) {
         Address host = leave.step().target();
         for (Address resource : List.of(host, host.engine())) {
@@ -145,7 +152,10 @@ public final class TeardownOrder implements OrderRule {
                 : ServicesAroundNodes.removesFromSwarm(step) && !mayHaveDataElsewhere(context, address);
     }
 
-    /** skep cannot tell what is behind a path on a host, so every mount counts that a task can write to. */
+    /**
+     * Returns whether a resource may have data that outlives the machines. skep cannot tell what is behind a path on a
+     * host, so every volume and every writable mount counts, except tmpfs.
+     */
     private static boolean mayHaveDataElsewhere(PlanContext context, Address address) {
         return address.is(Kinds.VOLUME)
                 || (address.is(Kinds.SERVICE)

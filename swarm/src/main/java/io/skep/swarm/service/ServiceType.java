@@ -158,7 +158,9 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         List<Difference> revised = new ArrayList<>(differences);
-        // Earlier releases ignored pull_policy. The swarm does not store it, so it is no reason to update a stack.
+        // A Compose file's pull_policy sets resolve_image. Earlier releases of skep ignored pull_policy, so a stack
+        // that they deployed can differ in resolve_image alone. The swarm does not store that attribute, so the service
+        // needs no update.
         if (differences.stream().allMatch(difference -> difference.path().equals("resolve_image"))
                 && ServiceSpec.of(observed).isInStack()) {
             revised.clear();

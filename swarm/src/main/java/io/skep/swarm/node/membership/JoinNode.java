@@ -87,8 +87,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             try {
                 join(context, engine);
             } catch (EngineError e) {
-                // A redirect that an earlier run could not remove diverts the host from the manager that has that
-                // address now.
+                // An earlier run may have left a redirect for a stale address on this host. If a manager now uses that
+                // address, the redirect sends the join to the wrong machine. Remove such redirects and try again.
                 boolean mayBeDiverted =
                         staleAddresses.isEmpty() && e.engineMessage().contains("code = Unavailable");
                 if (!mayBeDiverted || !AddressRedirect.removeAll(context.connect(host()))) {
@@ -110,8 +110,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 JOIN_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
                 NodeView::isUp);
-        // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
-        // redirects were added.
+        // RenewAddresses removes the redirects after it has fixed the stale addresses. If that step ran for another
+        // node during this join, it may have finished before this host's redirects were added, so remove them here.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
             AddressRedirect.removeAll(context.connect(host()));
         }
@@ -135,7 +135,10 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         }
     }
 
-    /** Fits what is yet to be created to the host, and warns of the networks that exist and do not fit. */
+    /**
+     * Fits the gateway bridge and the MTU of future overlay networks to this host. Warns about existing networks that
+     * do not fit the host.
+     */
     private void fitNetworks(ApplyContext context, EngineApi engine, SwarmView swarm, String overlayAddress)
             throws RemoteException, InterruptedException {
         HostLinks network = HostLinks.read(context, host());
@@ -179,7 +182,10 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 .advising(SwarmDirectory.stepsToLeave(context, address, membership));
     }
 
-    /** A manager whose Raft log is damaged reports the same state as a host whose join failed. */
+    /**
+     * Returns whether the host has the identity of a manager of another swarm. A manager with a damaged Raft log
+     * reports the same state as a host whose join failed, but must not be forced to leave its swarm.
+     */
     private boolean isManagerOfAnotherSwarm(ApplyContext context, Membership membership)
             throws RemoteException, InterruptedException {
         return NodeIdentity.of(context, address, membership)

@@ -51,7 +51,10 @@ public final class RolloutFailure {
         return new ConvergenceException(reason + hint, status.outcome(), output);
     }
 
-    /** Returns the newest task of this rollout that passes the test. The history also has the failures of earlier releases. */
+    /**
+     * Returns the newest task of this rollout that passes the test. The service's task history also has failures from
+     * earlier rollouts, which must not be reported as the cause.
+     */
     private static Optional<SwarmTask> lastTask(
             EngineReader manager, Optional<SwarmService> service, Predicate<SwarmTask> test)
             throws RemoteException, InterruptedException {
