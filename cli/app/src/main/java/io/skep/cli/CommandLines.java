@@ -128,7 +128,7 @@ public final class CommandLines {
         err.println("skep has no command \"" + ControlCharacters.escape(command) + "\"."
                 + OtherToolsHints.forCommand(arguments)
                         .or(() -> NameSuggester.closest(command, Subcommands.names())
-                                // Any two letters are close to some short name.
+                                // Suggest nothing for one or two letters: they always resemble some short command.
                                 .filter(_ -> command.length() > 2)
                                 .map(suggestion -> "Did you mean \"" + suggestion + "\"?"))
                         .map(hint -> " " + hint)

@@ -31,7 +31,8 @@ final class TerraformEnvironment {
         if (UNAFFECTED_COMMANDS.contains(command)) {
             return List.of();
         }
-        // A takeover reads Terraform's variables before it has written the setting that says so.
+        // skep does read TF_VAR_ variables if the topology sets terraform_files, so they need no warning then. `skep
+        // adopt -terraform` reads them too, before it has written that setting.
         boolean isTakeover = command.equals("adopt")
                 && arguments.stream()
                         .anyMatch(argument -> argument.equals("--terraform") || argument.startsWith("--terraform="));

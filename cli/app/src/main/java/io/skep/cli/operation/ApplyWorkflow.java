@@ -237,7 +237,7 @@ public final class ApplyWorkflow {
         }
     }
 
-    /** Writes where the hosts are now into the files that ssh and docker read. */
+    /** Writes the hosts' current addresses into skep's SSH configuration and Docker contexts. */
     static void updateClientFiles(CommandSession session, State state) {
         try {
             new SshConfig(session.skep()).write(state);
@@ -252,7 +252,7 @@ public final class ApplyWorkflow {
         }
     }
 
-    /** Advises what the failed steps need, and then the command that resumes the run. */
+    /** Adds the next steps of each failure to the command's advice, followed by the command that resumes the run. */
     static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
         for (ApplyResult.Failure failure : result.failed()) {
             boolean failsAgain = failure.nextSteps().isEmpty()

@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 final class EarlierCopies {
     private EarlierCopies() {}
 
+    /**
+     * Returns a warning that names the state generations that still hold sensitive values in clear. Returns no warning
+     * unless the plan removes such values from the current state.
+     */
     static List<Diagnostic> find(CommandSession session, Plan plan, ValueResolver resolver, State state) {
         if (!ExposedSecrets.areRemovedBy(plan)) {
             return List.of();

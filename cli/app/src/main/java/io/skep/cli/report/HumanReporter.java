@@ -110,7 +110,10 @@ public final class HumanReporter implements Reporter {
         printPartOfPlan(PlanConclusion.render(plan, detail, diagnosticsView, width));
     }
 
-    /** The display drops empty lines at the end of a text, so the one between two parts goes before the second. */
+    /**
+     * Prints one part of a plan, separated from the previous part by an empty line. The empty line is printed at the
+     * start of the new part, because the display drops trailing empty lines.
+     */
     private void printPartOfPlan(String text) {
         display.print((hasPrintedPartOfPlan ? "\n" : "") + text);
         hasPrintedPartOfPlan = true;

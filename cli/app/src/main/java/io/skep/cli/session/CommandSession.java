@@ -194,8 +194,9 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /**
-     * Runs an action that plans the topology in the working directory. Its warnings are left to the plan. If it has
-     * errors, reports them and fails instead.
+     * Runs an action that plans the topology in the working directory. If the topology has errors, reports them and
+     * fails without running the action. The warnings of a valid topology are not reported here, because they are shown
+     * with the plan.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
         LoadedTopology loaded = readTopology();
@@ -203,8 +204,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /**
-     * Like {@link #withTopology}, for a command that only reads the cluster. A provider that is missing or hangs does not stop it:
-     * the state then stands in for the topology.
+     * Like {@link #withTopology}, for a command that only reads the cluster. If a provider is missing or hangs, the
+     * topology cannot be read, so the action gets a topology that is built from the state instead.
      */
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
@@ -245,8 +246,9 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /**
-     * Returns the topology under its effective name. Without a declared name, it keeps the name that its resources were
-     * created under, even if the directory was renamed.
+     * Returns the topology under its effective name. A topology that declares no name is named after its directory.
+     * Once the state has resources, the name in the state is used instead, so renaming the directory does not rename
+     * the topology.
      */
     private Topology withEffectiveName(Topology topology) {
         if (backend().settings().name().declared()) {

@@ -211,7 +211,10 @@ public final class StatusMetrics {
         });
     }
 
-    /** The backups have no host label, so that their series outlast a move. */
+    /**
+     * Adds a volume's metrics. Those of backups and drills have no host label, so that their series continue when the
+     * volume moves to another host.
+     */
     private void addVolume(VolumeHealth volume) {
         String[] labels = {"volume", volume.name()};
         text.flag(

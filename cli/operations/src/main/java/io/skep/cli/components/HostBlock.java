@@ -124,7 +124,10 @@ final class HostBlock implements BlockType {
                 .toList();
     }
 
-    /** A driver may name a provider's VM, and the refresh needs the address that it has now, not the one that it will get. */
+    /**
+     * Keeps the references in the {@code driver} block unresolved. A driver may refer to a provider's VM, and the
+     * refresh must connect to the address that the VM has now, not the one that it will have after the apply.
+     */
     @Override
     public boolean keepsReferences(String name) {
         return name.equals("driver");

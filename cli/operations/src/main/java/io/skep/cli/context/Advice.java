@@ -29,8 +29,15 @@ public final class Advice {
         this.skep = skep;
     }
 
-    /** Records a failure. A step that several failures share keeps its last place, after what each needs first.
-     * But an instruction with which several lists of steps begin stays first, because it is to be weighed before all of them. */
+    /**
+     * Records a failure and its next steps.
+     *
+     * <p>A step that several failures share is listed once, in its last position. For example, "fix A, apply" and "fix
+     * B, apply" become "fix A, fix B, apply".
+     *
+     * <p>The exception is a manual instruction that opens both the steps so far and a new list of several steps. That
+     * instruction stays first, because the user must consider it before any other step.
+     */
     public synchronized void add(List<NextStep> nextSteps) {
         failed = true;
         boolean sharesOpening = nextSteps.size() > 1

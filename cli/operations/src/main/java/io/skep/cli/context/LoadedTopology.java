@@ -67,12 +67,14 @@ public record LoadedTopology(
                 .filter(_ -> !problems.hasErrors())
                 .map(declared -> declared.map(each -> derive(each, skep, components, reader)));
         topology.ifPresentOrElse(
-                // What a derivation awaits, the plan may well know.
+                // Skip errors about values that resources have yet to produce, because planning may supply those
+                // values.
                 found -> found.evaluation().diagnostics().stream()
                         .filter(diagnostic ->
                                 EvaluationStatus.Awaits.in(diagnostic).findAny().isEmpty())
                         .forEach(problems::add),
                 () -> new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.empty()));
+        // Remove the diagnostics collected so far from the topology's evaluation, so that none is reported twice.
         List<Diagnostic> shown = problems.list();
         topology = topology.filter(_ -> !problems.hasErrors())
                 .map(found -> found.map(each -> each.with(each.evaluation()
@@ -88,7 +90,10 @@ public record LoadedTopology(
         return new LoadedTopology(topology, problems.list(), resolver, reader);
     }
 
-    /** Adds what the modules derive from the declared resources. With blocks left out, their complaints would be false. */
+    /**
+     * Adds the configuration that skep's components derive from the declared resources. If some blocks could not be
+     * evaluated, the derivation sees only part of the topology, so its diagnostics could be wrong and are dropped.
+     */
     private static Topology derive(Topology declared, SkepCommand skep, Components components, TopologyReader reader) {
         Diagnostics found = new Diagnostics();
         Topology topology = components.withDerivedConfiguration(declared, found);
@@ -124,7 +129,10 @@ public record LoadedTopology(
                 reader);
     }
 
-    /** Returns a copy for which the data sources have been read, if the state's values leave blocks out. */
+    /**
+     * Reads the data sources and returns a copy that is evaluated with their current results. If the state's values
+     * were enough to evaluate every block, reads nothing and returns this object.
+     */
     public LoadedTopology withCurrentData(
             Supplier<Optional<State>> state, Components components, Supplier<OperationContext> context)
             throws InterruptedException {
@@ -160,7 +168,10 @@ public record LoadedTopology(
         return new WarningSelection(reader.acceptances());
     }
 
-    /** Returns what a command that makes no plan shows of the {@link #problems}, and the {@link #leftOutWarning}. */
+    /**
+     * Returns the diagnostics that a command shows if it makes no plan. They are selected from the {@link #problems}
+     * and the {@link #leftOutWarning}.
+     */
     public List<Diagnostic> problemsWithoutPlan() {
         return topology.isEmpty()
                 ? warningSelection().unaccepted(problems)
@@ -174,17 +185,20 @@ public record LoadedTopology(
         return new LoadedTopology(topology, problems, (_, _) -> Optional.empty(), reader);
     }
 
-    /** Returns whether the topology could not be read because a provider's schema could not. */
+    /** Returns whether reading the topology failed because a provider's schema could not be loaded. */
     public boolean lacksProvider() {
         return problems.stream().anyMatch(DiagnosticKind.PROVIDER_UNUSABLE::matches);
     }
 
-    /** Returns a copy that has the state's resources for a topology, and only warns of the providers. It must not be planned. */
+    /**
+     * Returns a copy whose topology is built from the state's resources and must not be planned. Errors about unusable
+     * providers become warnings, and all other diagnostics are dropped.
+     */
     public LoadedTopology withState(State state, SkepCommand skep, List<VariableInput> inputs) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
         state.resources().forEach((address, stored) -> {
-            // The state has only digests. Without such a resource, commands read its secrets from the swarm, and hide
-            // them.
+            // The state has only digests of secrets, so a resource with a secret is left out, unless it is a host or
+            // an engine. Commands then read that resource's secrets from the swarm, and hide them.
             if (!address.isDeposed()
                     && (address.is(Kinds.HOST)
                             || address.is(Kinds.ENGINE)
@@ -264,7 +278,11 @@ public record LoadedTopology(
         return all;
     }
 
-    /** Only a host can say whether an object exists, so its block is checked as a new one. An import into nothing stays, to be refused. */
+    /**
+     * Removes the imports of declared resources, so that those resources are checked as new ones. Validation contacts
+     * no host, so it cannot look up the objects to import. An import whose target is not declared is kept, so that the
+     * planner rejects it.
+     */
     private static Topology withoutImports(Topology topology) {
         SortedMap<Address, Directives.Import> undeclared =
                 new TreeMap<>(topology.directives().imports());

@@ -188,7 +188,10 @@ public abstract class SkepCommand {
                         this::reportProgress);
     }
 
-    /** Keeps a provider that hangs from holding up a report for minutes, unless the user has set the limit. Call it first. */
+    /**
+     * Shortens the providers' timeout, so that a provider that hangs does not delay a report for minutes. Must be
+     * called before any provider is used. A timeout that the user has set takes precedence.
+     */
     public synchronized void shortenProviderTimeout() {
         impatient = true;
     }
@@ -210,7 +213,9 @@ public abstract class SkepCommand {
         providers.ifPresent(Providers::close);
     }
 
-    /** Records whether the state is encrypted. Until then, no provider may store a secret. */
+    /**
+     * Records whether the state is encrypted. No provider may store a secret until the state is known to be encrypted.
+     */
     void setStateEncrypted(boolean encrypted) {
         stateEncrypted = encrypted;
     }

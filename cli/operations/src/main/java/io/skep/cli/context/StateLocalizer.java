@@ -93,13 +93,18 @@ public final class StateLocalizer {
         return localized;
     }
 
-    /** A destroy or a status reads only the state, but must reach a provider as the topology says now. */
+    /**
+     * Replaces each provider's stored configuration with the one in the topology or saved plan. Commands such as
+     * destroy and status work from the state, but must connect to a provider with its current settings.
+     */
     private State withConfiguredProviders(State state) {
         State result = state;
         for (ResourceState stored : state.resources()
                 .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
                 .values()) {
             Entries spec = configuredSpecs.get(stored.address());
+            // Keep the stored configuration if the new one depends on outputs that are not known yet, or if only the
+            // new one contains a stored secret.
             if (spec != null
                     && OpaqueValues.origins(List.of(spec)).isEmpty()
                     && (!StoredSecret.isIn(spec) || StoredSecret.isIn(stored.spec()))) {

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param state the state that was refreshed
  * @param swarm empty if there is no swarm, or no manager responded
  * @param swarmError why no manager responded
- * @param outageSteps what the search for a manager advises then
+ * @param outageSteps the next steps to take if no manager responded
  */
 public record ClusterReading(
         State state,
@@ -71,7 +71,10 @@ public record ClusterReading(
         }
     }
 
-    /** A backup that stops its service begins as soon as the tasks have ended. */
+    /**
+     * Returns when a backup last stopped the tasks that use each volume, by the volume's name. Such a backup begins as
+     * soon as the tasks have ended, so the time of the last good backup serves as the time of the stop.
+     */
     private static Map<String, Instant> backupStops(State state, List<VolumeHealth> volumes) {
         Map<String, Instant> stops = new HashMap<>();
         for (VolumeHealth volume : volumes) {

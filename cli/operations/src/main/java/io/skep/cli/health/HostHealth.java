@@ -34,7 +34,8 @@ public record HostHealth(
     }
 
     static List<HostHealth> judgeAll(HealthInputs inputs) {
-        // The swarm may have been read with an older state, in which a new node had no host yet.
+        // Match nodes to hosts by node ID. The swarm may have been read with an older state, and its report then names
+        // no host for a new node.
         Map<String, NodeStatus> nodes = new HashMap<>();
         inputs.swarm().ifPresent(swarm -> swarm.nodes().forEach(node -> nodes.put(node.id(), node)));
         return inputs.state().resources().keySet().stream()
@@ -99,7 +100,8 @@ public record HostHealth(
         } else if (own.filter(Membership::isLocked).isPresent()) {
             return Optional.of(new Verdict(HostCondition.LOCKED));
         } else if (inputs.swarmError().isPresent()) {
-            // Without a leader, every manager reports that as an error.
+            // While the swarm has no leader, every manager reports an error message. So only an engine whose swarm
+            // state is "error" counts as failed.
             return own.filter(membership -> membership.state().equals("error"))
                     .map(_ -> new Verdict(HostCondition.FAILED, error));
         }

@@ -54,7 +54,10 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
         return problems;
     }
 
-    /** Returns whether the host's condition covers a finding, with steps that take the rest of the swarm into account. */
+    /**
+     * Returns whether a finding of {@code doctor} only repeats what the host's condition reports. The condition is
+     * preferred, because its next steps take the rest of the swarm into account.
+     */
     private boolean repeats(Problem finding, HostHealth host) {
         return switch (finding.check()) {
             case "reach" -> host.condition().isError() || host.condition() == HostCondition.CHANGING;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The one thing to say about a service. */
+/** The condition that is reported for a service. If several apply, {@link #of(ServiceStatus)} picks one. */
 public enum ServiceCondition {
     UPDATE_PAUSED("update paused", "has a paused update"),
     DOWN("down", "is down"),
@@ -30,6 +30,7 @@ public enum ServiceCondition {
     HEALTHY("healthy", "");
 
     private final String label;
+    /** Completes the message "Service NAME ...". Empty if the condition is not a problem. */
     private final String predicate;
 
     ServiceCondition(String label, String predicate) {

@@ -48,6 +48,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
         drift.stream()
                 .filter(resource -> resource.host().filter(broken::contains).isEmpty())
                 .forEach(resource -> problems.add(drifted(resource)));
+        // A broken host or an unresponsive swarm is reported already, and explains why other resources are unreadable.
         boolean explained = !broken.isEmpty() || inputs.swarmError().isPresent();
         inputs.state().resources().keySet().stream()
                 .filter(address -> !broken.contains(address))
@@ -55,7 +56,10 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
         return problems;
     }
 
-    /** Another apply would only repeat a release that has failed. */
+    /**
+     * Reports a resource with an unfinished change. The usual advice is to apply again. If a service's release has
+     * failed, an apply would only repeat the failure, so the advice is to find the cause first.
+     */
     private Problem unfinished(Address address) {
         String message = address + " has an unfinished change";
         return failedRelease(address)
@@ -75,8 +79,12 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                 .orElseGet(() -> Problem.error("apply", Subject.of(address), message, "", remedies.apply()));
     }
 
-    /** A change that was only interrupted has a pending serial, and an apply resumes it. */
+    /**
+     * Returns the status of the service at this address if its last release failed. Returns empty for a change that was
+     * only interrupted, which the next apply resumes.
+     */
     private Optional<ServiceStatus> failedRelease(Address address) {
+        // A failed step resets the pending serial to 0. An interrupted change keeps its pending serial.
         boolean hasFailedStep = inputs.state()
                 .resource(address)
                 .filter(stored -> stored.pendingSerial() == 0 && stored.status() != ResourceStatus.REMOVING)

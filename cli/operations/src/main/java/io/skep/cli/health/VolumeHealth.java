@@ -94,7 +94,10 @@ public record VolumeHealth(
         return status.name().toLowerCase(Locale.ROOT);
     }
 
-    /** A missing or changed timer is reported as drift. */
+    /**
+     * Returns the problems of the volume and its backups, except a missing or changed timer, which is reported as
+     * drift.
+     */
     List<Problem> problems(HealthInputs inputs, Remedies remedies) {
         List<Problem> problems = new ArrayList<>();
         Subject subject = Subject.of(SubjectKind.VOLUME, name);

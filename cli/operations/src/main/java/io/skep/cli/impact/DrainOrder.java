@@ -22,9 +22,15 @@ final class DrainOrder {
 
     private DrainOrder() {}
 
-    /** Returns the batches. If {@code onlyNode}, the swarm has one node, which is not drained for a restart. */
+    /**
+     * Returns the batches in the order in which they are drained.
+     *
+     * @param onlyNode whether the swarm has only one node; that node is not drained for a restart
+     */
     static List<List<Drain>> of(PlanIndex index, boolean onlyNode) {
         List<List<Drain>> batches = new ArrayList<>();
+        // By step ID: how many batches have begun once that step has run. A drain that waits for the step goes into the
+        // batch with that index, or a later one.
         Map<String, Integer> batchesBegun = new HashMap<>();
         Set<Address> drained = new HashSet<>();
         for (PlannedStep planned : index.plan().steps()) {

@@ -34,7 +34,8 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
             effects.on(subject, Effect.ErasesData.class)
                     .forEach(loss -> losses.add(new PermanentLoss(subject, loss.kind(), List.of())));
         }
-        // A policy that guards against the loss of a volume must hold although the host keeps an old copy.
+        // A retired volume counts as lost although its host keeps an old copy of the data. Otherwise a policy that
+        // forbids losing volumes would let the plan pass.
         for (Address volume : effects.subjects(Effect.RetiresData.class)) {
             losses.add(new PermanentLoss(volume, LossKind.VOLUME, List.of()));
         }
@@ -42,7 +43,8 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
                 .filter(DoomedSnapshots::isLoss)
                 .forEach(doomed -> losses.add(new PermanentLoss(doomed.backup(), LossKind.SNAPSHOTS, List.of())));
         for (ServiceImpact service : swarm.services()) {
-            // The forecast of an earlier release also lists the servers that skep only lets go of.
+            // In a plan saved by an earlier release, destroyedHosts also lists machines that skep stops managing but
+            // does not delete. Their data survives, so check that the plan really deletes a machine.
             if (service.destroyedHosts().stream().anyMatch(host -> effects.has(host, Effect.DeletesMachine.class))) {
                 losses.add(new PermanentLoss(service.service(), LossKind.LOCAL_VOLUMES, service.volumes()));
             }

@@ -83,7 +83,11 @@ public record PlanImpact(
                 doomed);
     }
 
-    /** Returns whether a host's node is drained, and comes back on the same machine. A server that leaves has restarts of its own. */
+    /**
+     * Returns whether a host's node is drained while its engine is down, and then returns on the same machine. The
+     * drain of a host that is removed or replaced does not count, so engine restarts on that machine are listed
+     * separately.
+     */
     private static boolean isDrainedMeanwhile(Address host, PlanIndex index) {
         return index.effects().on(host.node(), Effect.DrainsNode.class).stream()
                 .anyMatch(drain -> drain.purpose() == DrainPurpose.RESTART
@@ -98,7 +102,10 @@ public record PlanImpact(
                 .toList();
     }
 
-    /** Returns the services that may be parted from data that stays on a node, except those whose data may be lost. */
+    /**
+     * Returns the services whose tasks may leave their data behind on a node. Services whose local volumes may be
+     * destroyed are left out, because {@link #losses} lists them.
+     */
     public List<ServiceImpact> leavingData() {
         return swarm.services().stream()
                 .filter(service -> !service.stranded().isEmpty())

@@ -84,7 +84,10 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         }
     }
 
-    /** The swarm depends on the engine of every manager, so a targeted plan shows which nodes it leaves out. */
+    /**
+     * Returns whether the plan covers every manager's node, which a plan with {@code -target} may not. The swarm
+     * resource depends on the engine of every manager, so its dependencies serve as the list of managers.
+     */
     private static boolean coversAllManagers(PlanIndex index) {
         Resource swarm = index.plan().desired().get(Cluster.ADDRESS);
         return swarm != null
@@ -93,7 +96,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                         .allMatch(engine -> index.covers(engine.node()));
     }
 
-    /** Returns whether this is a stopped host or engine. Its change starts it again. */
+    /** Returns whether the address is a host or an engine that is stopped before the apply, which starts it again. */
     private static boolean isStopped(PlanIndex index, Address address) {
         return address.is(Kinds.HOST)
                 ? !HostOutputs.of(index.before(address)).ready().orElse(true)
@@ -101,6 +104,10 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                         && !NodeEngine.of(index.before(address)).running();
     }
 
+    /**
+     * Returns whether a node is down for a reason that starting its host or engine does not fix. An unreachable engine
+     * does not count if its host is merely stopped.
+     */
     private static boolean isDown(PlanIndex index, Address node) {
         return index.wasUnreachable(node)
                 || index.wasUnreachable(node.host())

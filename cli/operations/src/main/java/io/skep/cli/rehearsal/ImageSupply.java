@@ -161,7 +161,8 @@ final class ImageSupply {
     /** Returns the image's name in the copy, or empty if the engine exports the image without its content. */
     private Optional<String> download(EngineReader engine, String id, ImageName image)
             throws IOException, RemoteException, InterruptedException {
-        // An engine does not know the registry's digest of a loaded image, so a tag takes its place.
+        // An engine that loads an image from an archive does not learn its registry digest. So the digest becomes a
+        // tag: app@sha256:abc is named app:sha256-abc.
         String name = image.hasDigest()
                 ? image.repository() + ":"
                         + image.text().substring(image.text().indexOf('@') + 1).replace(':', '-')

@@ -60,6 +60,8 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes, 
         if (own.isEmpty()) {
             return create(terraform);
         }
+        // No edit is needed if the topology already includes .tf files, if there are no .tf files, or if the topology
+        // has its own copies of Terraform's blocks.
         if (own.size() < topology.size() || terraform.files().isEmpty() || declaresAny(own, state)) {
             return new SkepSettings(new TreeMap<>(), List.of(), false);
         }
@@ -130,7 +132,11 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes, 
         return new SkepSettings(formatted(FILE, text), backend.isLocal() ? List.of() : List.of(note), true);
     }
 
-    /** Returns the block for the same storage. It names another place than Terraform's state has, and no credentials. */
+    /**
+     * Returns a backend block for the storage that Terraform uses, or empty if skep has no such backend. The block
+     * keeps skep's state apart from Terraform's, for example under the S3 key {@code prod.skep} beside {@code
+     * prod.tfstate}. It contains no credentials.
+     */
     private static Optional<String> equivalent(TerraformDirectory.BackendBlock backend) {
         Entries given = backend.settings();
         return switch (backend.type()) {
@@ -159,7 +165,8 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes, 
             case "http" -> {
                 String address = withoutPassword(required(backend, "address"));
                 String own = address.replaceFirst("/?(\\?|$)", "-skep$1");
-                // A lock at another address may be the very one that Terraform takes.
+                // Keep the lock address only if it starts with the state's address, so that it can be renamed in the
+                // same way. Any other address would stay as it is, and skep might then share Terraform's lock.
                 Optional<String> lock = Values.textOf(given, "lock_address")
                         .map(SkepSettings::withoutPassword)
                         .filter(other -> other.startsWith(address))

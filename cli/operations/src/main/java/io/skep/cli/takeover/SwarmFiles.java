@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param topology the text of the file with its objects and the {@code import} blocks
  * @param edits the new text of each file whose host blocks get an engine and a node
  * @param variables the values that look like secrets, by the name of the variable that stands for each
- * @param secrets a line for each value that gave way to a variable or a reference
+ * @param secrets a line for each value that was replaced by a variable or a reference
  * @param literalAddresses a line for each field that has the address of a VM as text
  */
 public record SwarmFiles(
@@ -61,9 +61,9 @@ public record SwarmFiles(
     private static final int MIN_SECRET_LENGTH = 8;
 
     /**
-     * Makes the files. An object that a provider's resource manages is left to it.
+     * Makes the files. A Docker object that a provider's resource already manages is not adopted.
      *
-     * @param hostIds the import ID of each host. One that is in the state is not imported.
+     * @param hostIds the import ID of each host. A host that is already in the state is not imported.
      * @param sources the topology's files, with the host blocks
      */
     public static SwarmFiles of(
@@ -100,7 +100,7 @@ public record SwarmFiles(
                 .forEach(host -> Stream.of(host, host.engine())
                         .filter(address -> state.resource(address).isEmpty())
                         .forEach(address -> imports.put(address, hostIds.getOrDefault(host, ""))));
-        // The VM of a host that is no node, such as a jump host, was taken over too.
+        // Also import the hosts that are not swarm nodes, such as a jump host, if their VM is in the state.
         hostIds.forEach((host, id) -> {
             if (state.resource(host).isEmpty()
                     && state.resources().keySet().stream()
@@ -136,7 +136,8 @@ public record SwarmFiles(
     private static Map<String, String> generatedSecrets(ResourceState stored) {
         Map<String, String> references = new TreeMap<>();
         ProviderObject.attributes(stored.outputs()).entries().forEach((name, value) -> {
-            // Its provider does not mark a random ID, which often serves as a key.
+            // The provider does not mark a random_id as sensitive, but it often serves as a key, so treat it as a
+            // secret.
             Value secret = stored.address().is("random_id") ? value : StoredSecret.content(value);
             if (secret instanceof Value.Text(String text)
                     && text.length() >= MIN_SECRET_LENGTH

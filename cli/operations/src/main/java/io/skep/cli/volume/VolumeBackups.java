@@ -71,7 +71,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 context, state, topology, volume, spec.with(RestoreVolume.SKIPS_SPACE_CHECK, Values.bool(true)));
     }
 
-    /** Returns the step that backs up now. The stamp tells this backup from earlier ones. */
+    /** Returns the step that backs up now. The stamp distinguishes this backup from earlier ones. */
     public Step backUp(String stamp) {
         return new RunBackup(
                 volume.address().as(Kinds.BACKUP),
@@ -118,7 +118,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         }
     }
 
-    /** Returns the snapshots that may be this volume's from before a renaming. */
+    /** Returns the snapshots that may belong to this volume, but were taken under an earlier name. */
     public List<SnapshotListing.Other> possiblyRenamed(SnapshotListing listing) {
         return listing.possiblyRenamed(context.ownership().topology(), volume.name(), declaredNames());
     }

@@ -80,7 +80,8 @@ public final class ExecCommand extends TopologyCommand {
                 options,
                 (session, access) ->
                         service == null ? runOnHosts(session, access) : runInTask(session, access, service));
-        // The input may be meant for a shell loop around skep, so it is neither read nor refused.
+        // Without -stdin, piped input only gets a note. It may be meant for a shell loop such as `while read` that runs
+        // skep, so skep must neither consume the input nor fail.
         if (!stdin && hasPipedInput()) {
             skep().context().err().println("The command did not get skep's standard input. To pass it on, add -stdin.");
         }
@@ -97,7 +98,9 @@ public final class ExecCommand extends TopologyCommand {
         }
     }
 
-    /** Each host gets all of the input, so it is read first. */
+    /**
+     * Builds the command for the hosts. With {@code -stdin}, reads all input first, because each host gets a full copy.
+     */
     private Command hostCommand() {
         Command plain = Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT);
         try {

@@ -49,7 +49,7 @@ public final class HistoryCommand extends ChildCommand {
         BackendStateStore store = BackendConfig.current(skep(), variables.inputs(skep().directory()))
                 .store();
         try {
-            // The state says which parts of addresses are sensitive.
+            // Load the state only to learn which parts of addresses are sensitive, so that the output can hide them.
             store.load();
         } catch (UserError e) {
             err().println(WarningLine.of(CommandWarnings.HISTORY_INCOMPLETE.of(String.valueOf(e.getMessage()))));

@@ -65,7 +65,10 @@ public final class OutputCommand extends ChildCommand {
                 : OutputView.renderAll(outputs);
     }
 
-    /** A secret that a provider generated is in the encrypted state, and exists nowhere else. */
+    /**
+     * Reveals a value that contains a secret that a provider generated. Such a secret exists only in the encrypted
+     * state, so the user has no other source for it. Other values are returned unchanged.
+     */
     private Value revealIfStored(Value value) {
         try {
             return StoredSecret.isIn(value)

@@ -35,7 +35,7 @@ public final class ActivateCommand extends TopologyCommand {
     @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
 
-    /** Scripts pass this to every command that changes something. */
+    /** Accepted and ignored, because scripts pass this flag to every command that changes something. */
     @Option(names = "--auto-approve", description = "Has no effect, because this command asks for no approval.")
     boolean autoApprove;
 
@@ -49,7 +49,8 @@ public final class ActivateCommand extends TopologyCommand {
         try {
             DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> inactive = operations.nodesToChange("active", context);
-            // An earlier run may have activated a node and then failed in its hook.
+            // Include a node that is already active if it has a hook to run on its return. An earlier run may have
+            // activated the node and then failed in that hook, so the hook must run again.
             List<Address> nodes = operations.selected().keySet().stream()
                     .filter(node -> inactive.contains(node)
                             || !Hooks.of(topology)

@@ -53,7 +53,7 @@ public final class DrainCommand extends TopologyCommand {
     @Option(names = "--force", description = "Drain even if services lose tasks.")
     private boolean force;
 
-    /** Scripts pass this to every command that changes something. */
+    /** Accepted and ignored, because scripts pass this flag to every command that changes something. */
     @Option(names = "--auto-approve", description = "Has no effect, because this command asks for no approval.")
     boolean autoApprove;
 
@@ -74,7 +74,7 @@ public final class DrainCommand extends TopologyCommand {
                 runner.print(subjectWithVerb(operations.selected().keySet()) + " already drained. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
-            // Before a refusal, so that the user knows what -force costs.
+            // Warn before refusing, so that the user knows which volumes a retry with -force would lose.
             runner.warn(AnonymousVolumes.lostWithTasksOn(
                     context, nodes.stream().map(Address::host).toList()));
             if (!operations.refusalReasons().isEmpty() && !force) {

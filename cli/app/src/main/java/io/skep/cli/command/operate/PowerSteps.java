@@ -53,7 +53,8 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
      * quorum.
      */
     PowerPlan stop(SortedSet<Address> hosts, Power offState) throws RemoteException, InterruptedException {
-        // What the driver cannot do is said before anything that the user might do about the swarm.
+        // Build the power steps first, because that fails if a driver cannot power off its host. Otherwise the user
+        // might resolve a refusal about the swarm, only to learn that the host cannot be stopped anyway.
         SortedMap<Address, PowerHost> powerOff = new TreeMap<>();
         hosts.forEach(host -> powerOff.put(host, powerStep(host, offState)));
         List<Address> members = hosts.stream().filter(this::isSwarmMember).toList();

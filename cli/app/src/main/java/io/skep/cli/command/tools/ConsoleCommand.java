@@ -91,7 +91,10 @@ public final class ConsoleCommand extends ChildCommand {
         return result.value().isPresent();
     }
 
-    /** Returns a value as it is if it needs a sensitive variable, or does not evaluate with the state's values. */
+    /**
+     * Resolves a value with the state's values. If that fails or needs a sensitive variable, returns the value
+     * unresolved.
+     */
     private static Value resolve(Value value, DeferredValues stored) {
         try {
             return stored.resolveKnown(value);

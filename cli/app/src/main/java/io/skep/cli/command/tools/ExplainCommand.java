@@ -82,7 +82,8 @@ public final class ExplainCommand extends ChildCommand {
         TopologyReference reference = new TopologyReference(blocks, Backends.types(), skep().directory());
         List<ReferenceEntry> found = reference.named(path);
         if (!found.isEmpty()) {
-            // Someone who looks up Compose's "ports" wants a service's port, and would find only the firewall's.
+            // A user who knows Compose and looks up "ports" means a service's ports, but only the firewall has a field
+            // of that name. So if no match belongs to a service, add a hint about the service's equivalent.
             return render(view, found)
                     + FieldHints.sentences("service", path)
                             .filter(_ -> found.stream()

@@ -92,7 +92,9 @@ final class InitModules {
             return Optional.of(ExitCode.SUCCESS);
         }
 
-        // Earlier releases exited with 0 beside any topology. One that does not parse can only be searched as text.
+        // In earlier releases, init exited with 0 in any directory with a topology, even an invalid one. It still does
+        // if there is nothing to install. A topology with errors may not parse, so its text is searched for remote
+        // sources.
         if (problems.hasErrors()
                 && !needsTopology()
                 && reader.requiredProviders().isEmpty()
@@ -110,7 +112,10 @@ final class InitModules {
         return problems.hasErrors() ? Optional.of(ExitCode.FAILED) : Optional.empty();
     }
 
-    /** The state may be remote or encrypted, so it is read only if the lock file suggests that a provider was removed. */
+    /**
+     * Returns the versions of the providers that the state uses but the topology no longer requires. The state may be
+     * remote or encrypted, so it is read only if the lock file lists more providers than are required.
+     */
     private static Map<String, String> providersOnlyInState(
             SkepCommand skep, ProviderInstaller installer, Set<String> required) {
         Map<String, String> versions = new TreeMap<>();

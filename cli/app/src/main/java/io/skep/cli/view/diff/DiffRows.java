@@ -101,7 +101,10 @@ public final class DiffRows {
                 "~", name, ValueLayout.singleLine(before) + " -> " + ValueLayout.singleLine(after), forcesReplacement);
     }
 
-    /** Nobody reads a binary file as Base64. */
+    /**
+     * Shortens a long {@code content_base64} value to its start, length and digest, because Base64 is unreadable
+     * anyway.
+     */
     private static Value abbreviated(String name, Value value) {
         return name.equals("content_base64")
                         && value instanceof Value.Text(String text)

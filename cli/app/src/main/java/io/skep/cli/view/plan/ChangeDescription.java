@@ -72,7 +72,10 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         return new ChangeDescription(change.symbol(), action, notes, rows(change));
     }
 
-    /** The planner repeats a change that failed or was interrupted, whatever the resource looks like now. */
+    /**
+     * Explains an update that changes no attribute. The planner repeats a change that failed or was interrupted, even
+     * if the resource now matches the topology. A moved resource gets no reason, because it has a note of its own.
+     */
     private static String reasonWithoutDifferences(Change.Update update, ResourceTypes types, PlanMetadata metadata) {
         if (metadata.moves().containsKey(update.address())) {
             return "";
@@ -104,8 +107,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
     }
 
     /**
-     * Returns the description with placeholders where it only repeats which host it is about: in the {@code name}
-     * attribute, and in the addresses of the host's own resources.
+     * Returns the description with placeholders for the host's identity, so that the same change on different hosts
+     * compares equal. Placeholders replace the key in the {@code name} attribute, the value of the {@code host}
+     * attribute, and the addresses of the host and of its engine and node.
      */
     ChangeDescription withoutIdentity(Address address) {
         String key = address.unquotedKey().orElse(address.name());

@@ -109,8 +109,9 @@ public final class PlanView {
     }
 
     /**
-     * Leaves out the changes to a provider's object that the plan does not act on, as Terraform does. Many are no one's doing, such
-     * as those that an attachment causes in what it attaches.
+     * Returns the drift to show. Like Terraform, omits changed attributes of a provider's resource unless the plan acts
+     * on that resource or is refresh-only. Such drift is often a side effect: for example, attaching a disk changes the
+     * disk's attributes.
      */
     private static List<Change> relevantDrift(Plan plan) {
         if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {

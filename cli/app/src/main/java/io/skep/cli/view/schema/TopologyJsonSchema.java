@@ -185,7 +185,7 @@ public final class TopologyJsonSchema {
         return ofType("object").set("properties", properties).put("additionalProperties", false);
     }
 
-    /** Wherever a mapping stands for a block, a list stands for several. */
+    /** Returns a schema that accepts either one block as a mapping, or several blocks as a list of mappings. */
     private static ObjectNode oneOrMore(ObjectNode mapping) {
         return anyOf(List.of(mapping, ofType("array").set("items", mapping)));
     }

@@ -142,7 +142,10 @@ record ServiceRow(
                 .toList();
     }
 
-    /** Returns the tone of a service that has no problem, if only because it is being changed or the swarm does not respond. */
+    /**
+     * Returns the tone of a service for which no problem is reported. Its condition may still be bad, because no
+     * problem is reported while the service is being changed or the swarm does not respond.
+     */
     private static Tone tone(ServiceCondition condition) {
         return switch (condition) {
             case HEALTHY, COMPLETE, SCHEDULED -> Tone.OK;

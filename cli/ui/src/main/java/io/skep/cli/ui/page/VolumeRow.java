@@ -85,7 +85,10 @@ record VolumeRow(
                             : source.equals(volume.name()));
         }
 
-        /** Returns the volumes that its running tasks have, which the last listing may not know yet. */
+        /**
+         * Returns the volumes that this mount implies on the hosts of the service's running tasks. The last listing of
+         * volumes may be too old to include them.
+         */
         Stream<ListedVolume> implied() {
             String driver = mount.volume().driver().known().orElse("").isEmpty()
                     ? "local"
