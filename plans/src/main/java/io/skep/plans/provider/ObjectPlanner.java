@@ -72,7 +72,8 @@ final class ObjectPlanner {
         }
         ProviderSession session = ProviderSession.open(context, provider, providerSpec, address);
         Value config = ProviderSession.config(session.type(), question.spec());
-        // The same provider has accepted the same configuration before.
+        // Validation is skipped only for an existing, settled object if the same provider has already accepted the same
+        // configuration.
         if (existing.isEmpty()
                 || question.stored()
                         .filter(stored -> !stored.isPending() && stored.spec().equals(question.spec()))
@@ -99,7 +100,11 @@ final class ObjectPlanner {
                 : Optional.empty();
     }
 
-    /** A create is a create whatever the provider says, so it can be planned before the provider's configuration is known. */
+    /**
+     * Plans a resource while its provider's configuration is unknown. A missing object must be created whatever the
+     * provider says, so that create is planned. An existing object is refused, because only the provider can say what
+     * must change.
+     */
     private Decision planWithoutProvider(Address provider, Entries providerSpec, boolean exists) {
         if (exists) {
             return ProviderType.refuse(
@@ -172,7 +177,8 @@ final class ObjectPlanner {
         if (host.isPresent()) {
             return refuseToDestroyVolume(host.get(), forcing, before);
         }
-        // The first answer still holds the old object's computed values.
+        // The reply to the update still holds the old object's computed values, so the provider plans the replacement
+        // again as a create.
         Value planned = note(session.planCreate(config, update.privateData())).value();
         return decision(
                 new Change.Replace(
@@ -193,7 +199,8 @@ final class ObjectPlanner {
                 .distinct()
                 .map(name -> name + " = " + ValuePrinter.summarize(before.get(name)))
                 .collect(Collectors.joining(", "));
-        // After an interrupted replacement, the new machine may well turn out to be in the same zone.
+        // If the host is absent, as after an interrupted replacement, its zone is unknown until it is created. The zone
+        // may turn out unchanged, so the next step is to create the host first.
         boolean hostMayDecide = context.observed(Address.parse(host)) instanceof Observed.Absent
                 && OpaqueValues.containsUnknown(question.spec());
         return ProviderType.refuse(
@@ -208,7 +215,11 @@ final class ObjectPlanner {
                                 + Command.quote("-replace=" + address) + ".")));
     }
 
-    /** Returns the host from which a volume takes an attribute that forces its replacement. Only the type's name tells a volume. */
+    /**
+     * Returns the host whose attribute forces this volume's replacement, as when the volume's zone refers to the host's
+     * zone. A resource counts as a volume by its type's name alone. Returns empty if the user asked for the replacement
+     * with {@code -replace}.
+     */
     private Optional<String> hostThatDestroysVolume(List<String> forcing) {
         if (!address.kind().matches(".*_(volume|disk|storage)(_v\\d+)?")
                 || question.requested().equals(Optional.of(Change.Cause.REQUESTED))) {
@@ -228,6 +239,7 @@ final class ObjectPlanner {
         return path.split("[.\\[]", 2)[0];
     }
 
+    /** Returns the paths in {@code ignore_changes}. A single empty path stands for the whole object. */
     private List<List<String>> ignoredPaths() {
         return question.lifecycle().ignoresAll()
                 ? List.of(List.of())

@@ -18,8 +18,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Adds the order that Terraform keeps among providers' resources, and that their direct dependencies do not give. A dependency
- * holds through resources that do not change, and an object is destroyed before what it depended on is updated. */
+ * Orders providers' resources as Terraform does, where their direct dependencies are not enough. There are two rules:
+ *
+ * <ul>
+ * <li>If A depends on B and B on C, A waits for C even if B does not change.
+ * <li>An object is destroyed before its dependencies are updated or destroyed.
+ * </ul>
+ */
 public final class ProviderOrder implements OrderRule {
     @Override
     public Stage stage() {
@@ -50,7 +55,10 @@ public final class ProviderOrder implements OrderRule {
         return List.of();
     }
 
-    /** Returns the steps of the nearest resources of providers that have any, on each path of dependencies. */
+    /**
+     * Returns the steps of the nearest changed dependencies. Follows each path through providers' resources, and stops
+     * at the first resource that has steps.
+     */
     private static Stream<Node> changedDependencies(
             StepGraph graph, Address start, Function<Address, SortedSet<Address>> dependencies) {
         List<Node> steps = new ArrayList<>();

@@ -25,8 +25,9 @@ import java.util.regex.Pattern;
 /**
  * The backups of a declared volume: its {@code backup} block, with the volume's host and name. May hold secrets.
  *
- * <p>A snapshot holds the directory {@code /_data}. It has the volume's name as its tag and the topology's name as its host, so it is
- * found wherever the volume was, and volumes can share a repository. {@link Snapshot} has what the other tags say.
+ * <p>A snapshot holds the directory {@code /_data}. Its tag is the volume's name, and its restic host is the topology's
+ * name. So skep finds the snapshot whichever host the volume was on, and volumes can share a repository.
+ * {@link SnapshotListing} explains all the tags.
  */
 public record BackupSpec(
         String host,
@@ -48,7 +49,9 @@ public record BackupSpec(
     /** The observed field of a volume whose keeper does not run. */
     public static final String KEEPER = "keeper";
 
-    /** Defines the shell function with which plans and backups find data that lies beside a declared volume. */
+    /**
+     * Defines the shell function that plans and backups use to find data in anonymous volumes beside a declared volume.
+     */
     public static final String ANONYMOUS_VOLUMES = Scripts.load(BackupSpec.class, "anonymous.sh");
 
     private static final Type TEXT = new Type.Text();

@@ -18,12 +18,27 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The snapshots of a repository, sorted into those of one volume and the rest. Each list has the oldest first.
+ * The snapshots of a restic repository, split into those of one volume and the rest. Each list has the oldest first.
  *
- * <p>A snapshot has the topology's name as its restic host, and that name can change after a destroy. So the snapshots that skep asks
- * for also have the state's lineage as a tag. For example, the last backup of topology {@code shop} has the lineage {@code L}. If the
- * same state is then applied as {@code store}, it recognizes that snapshot, and the others of its series under the name {@code shop}.
+ * <p>skep stores the topology's name as a snapshot's restic host, and everything else in tags:
  *
+ * <ul>
+ * <li>The volume and the {@link Quality} share one tag. A good snapshot of volume {@code db} has the bare name,
+ *     {@code db}. A flawed snapshot has a suffix, as in {@code db:incomplete}.
+ * <li>{@code series:2001} is the <em>series</em>, a number that separates volumes which had the same name at different
+ *     times. A new volume starts at a multiple of 1000, and each restore counts up. The series of one volume and its
+ *     restores, such as 2000 and 2001, form a <em>family</em>.
+ * <li>{@code run:manual} and {@code lineage:ID}, with the state's lineage, mark a backup that skep started outside the
+ *     schedule: for {@code skep volume backup}, or before removing the volume.
+ * <li>{@code at-rest} means that the backup's command was skipped, because nothing used the volume.
+ * </ul>
+ *
+ * <p>The lineage tag lets skep find a volume's snapshots after the topology is renamed. Suppose that topology
+ * {@code shop} is destroyed, and the same state is then applied as {@code store}. All snapshots still have the host
+ * {@code shop}, but the last backup has this state's lineage. So that snapshot counts as the volume's own, and so does
+ * every snapshot of the volume that has the host {@code shop} and the same family.
+ *
+ * @param own the snapshots of the volume, of any quality
  * @param others the good snapshots of other volumes and topologies
  */
 public record SnapshotListing(List<Snapshot> own, List<Other> others) {
@@ -35,7 +50,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
     private static final String MANUAL = "run:manual";
     private static final String AT_REST = "at-rest";
 
-    /** A snapshot that was taken under other names. */
+    /** A snapshot of another volume or topology, or of this volume before a renaming. */
     public record Other(String topology, String volume, Snapshot snapshot) {
 
         /** Returns a phrase such as {@code volume db of topology "shop"}. */
@@ -46,6 +61,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
 
     private record Entry(String topology, String volume, Snapshot snapshot, List<String> tags) {
 
+        /** Returns the <em>origin</em>: the topology name and the family, such as {@code shop/2} for series 2001. */
         String origin() {
             return topology + "/" + snapshot.family();
         }
@@ -53,8 +69,9 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
 
     /** Reads the output of {@code restic snapshots --json}. */
     static SnapshotListing parse(JsonNode listed, Ownership owner, String volume) {
-        // Changing a tag copies the snapshot, and append-only storage keeps the original. Only the later quality
-        // counts.
+        // restic changes a tag by copying the snapshot. Append-only storage keeps the original too, so one backup can
+        // be listed several times, with different qualities. A quality only advances in the order of the Quality enum,
+        // such as from GOOD to FAILED_DRILL, so the copy with the highest constant is the current one.
         Map<String, Entry> byOriginal = new LinkedHashMap<>();
         for (JsonNode json : listed) {
             byOriginal.merge(
@@ -66,6 +83,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
         List<Entry> entries = byOriginal.values().stream()
                 .sorted(Comparator.comparing(entry -> entry.snapshot().time()))
                 .toList();
+        // One snapshot with this state's lineage identifies its whole family, whatever the topology was called then.
         Set<String> ownOrigins = entries.stream()
                 .filter(entry -> entry.volume().equals(volume) && entry.tags().contains(LINEAGE + owner.lineage()))
                 .map(Entry::origin)
@@ -75,8 +93,9 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
         List<Other> others = new ArrayList<>();
         for (Entry entry : entries) {
             Snapshot snapshot = entry.snapshot().inWholeSeconds();
-            if (entry.volume().equals(volume)
-                    && (entry.topology().equals(owner.topology()) || ownOrigins.contains(entry.origin()))) {
+            boolean isOfThisTopology =
+                    entry.topology().equals(owner.topology()) || ownOrigins.contains(entry.origin());
+            if (entry.volume().equals(volume) && isOfThisTopology) {
                 own.add(snapshot);
             } else if (snapshot.isGood() && !entry.volume().isEmpty()) {
                 others.add(new Other(entry.topology(), entry.volume(), snapshot));
@@ -113,7 +132,14 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
                 .findFirst();
     }
 
-    /** Returns the volume of a good snapshot, or an empty string for any other and for one that skep did not take. */
+    /**
+     * Returns the name of the volume that a good snapshot holds. That name is the only tag without a colon, apart from
+     * {@code at-rest}.
+     *
+     * <p>Returns an empty string for a flawed snapshot, whose volume tag has a colon, as in {@code db:empty}. Also
+     * returns an empty string if the snapshot's path does not end in {@code /_data}, because skep did not take that
+     * snapshot.
+     */
     private static String otherVolume(JsonNode json, List<String> tags) {
         boolean holdsVolume = json.at("/paths/0").asString("").endsWith("/_data");
         return tags.stream()
@@ -123,9 +149,12 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
     }
 
     /**
-     * Returns the snapshots that may hold this volume's data from before a renaming. Either the topology was renamed,
-     * and they have the volume's name. Or the volume was renamed, and they have a name that this topology no longer
-     * declares.
+     * Returns the snapshots that may hold this volume's data from before a renaming. There are two cases:
+     *
+     * <ul>
+     * <li>The topology was renamed: the snapshot is of another topology, and has this volume's name.
+     * <li>The volume was renamed: the snapshot is of this topology, which no longer declares the snapshot's volume.
+     * </ul>
      */
     public List<Other> possiblyRenamed(String topology, String volume, Collection<String> declared) {
         return others.stream()
@@ -135,7 +164,10 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
                 .toList();
     }
 
-    /** Returns the snapshot with an ID, under whatever names, or the volume's newest good one for {@link Snapshot#LATEST}. */
+    /**
+     * Returns the snapshot with the given ID, from either {@code own} or {@code others}. For {@link Snapshot#LATEST},
+     * returns this volume's newest good snapshot.
+     */
     public Optional<Snapshot> select(String id) {
         return Snapshot.select(own, id).or(() -> other(id).map(Other::snapshot));
     }

@@ -152,7 +152,11 @@ final class PlanExecutor {
         return next;
     }
 
-    /** A node that this apply has drained is better off with its restart, after which it returns to service. */
+    /**
+     * Returns whether a step is skipped once another step has failed: it loses something or starts an outage. An outage
+     * on a node that this apply has already drained is allowed, because the node returns to service only after its
+     * restart.
+     */
     private boolean isHeldBack(PlannedStep step) {
         return step.effects().stream()
                 .anyMatch(effect ->

@@ -113,8 +113,15 @@ final class StalePlanCheck {
     }
 
     /**
-     * Returns whether an observation has the planned fingerprint. Earlier releases computed a host's fingerprint without
-     * its cloud IDs, and some with absolute paths in its outputs, so those forms are accepted too.
+     * Returns whether an observation has the fingerprint that the plan stored.
+     *
+     * <p>An earlier release may have saved the plan, and computed another fingerprint for the same unchanged object. So
+     * that such a plan is not rejected as stale, these older forms match too:
+     *
+     * <ul>
+     * <li>the values that the resource's type returns from {@code earlierForms}
+     * <li>a host's outputs without its cloud IDs, either as they are or with absolute paths
+     * </ul>
      */
     private boolean matchesFingerprint(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
@@ -152,7 +159,10 @@ final class StalePlanCheck {
                         .isEmpty();
     }
 
-    /** Checks that the plan loses no more than it said, although more may have come to its hosts since. */
+    /**
+     * Checks that applying the plan loses only what the plan listed as lost. A host may have gained data since the plan
+     * was created.
+     */
     void checkLosses(List<OrderRule> rules, ReadContext view, int parallelism) throws InterruptedException {
         PlanEffects effects = plan.effects();
         List<String> losses = new ArrayList<>();
@@ -184,7 +194,8 @@ final class StalePlanCheck {
         return switch (value) {
             case Masked secret ->
                 IgnoreChanges.isOutdated(secret)
-                        // One whose expression also reads what apply will produce cannot be computed yet.
+                        // A secret whose expression also reads a result of the apply cannot be computed yet, so it
+                        // counts as unchanged.
                         || (!OpaqueValues.origins(List.of(secret.source().captured()))
                                         .isEmpty()
                                 && deferredValues.unmask(value) instanceof Masked)

@@ -21,9 +21,11 @@ import java.util.TreeMap;
  * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
  * @param blocks the blocks that set {@code prevent_destroy} or {@code destroy = false}, or generate resources, and the providers'
- *     blocks without instances. A resource belongs to the first that claims it.
+ *     blocks without instances. A resource belongs to the first block that claims it.
  * @param generators for each generated resource, the block instance that declares it
- * @param formerMoves the {@code moved} blocks of modules, for the instances that there no longer are
+ * @param formerMoves the {@code moved} blocks of modules, kept for module instances that the topology no longer
+ *     declares. No move takes place in such an instance, so its resources keep their old addresses. These moves lead
+ *     from an old address to the renamed block, whose {@code prevent_destroy} still applies.
  * @param moduleInputs the arguments of each instance of a shipped module, by its path, as a plan may show them
  */
 public record Directives(

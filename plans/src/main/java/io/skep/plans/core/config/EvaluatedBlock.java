@@ -50,7 +50,10 @@ public record EvaluatedBlock(
         return value;
     }
 
-    /** Checks an attribute whose {@link Attribute#need} depends on what is known of its value. The schema declares any other. */
+    /**
+     * Checks that an attribute's value is known as early as {@code need} requires. Call this method if the need depends
+     * on the value. A fixed need is declared in the schema instead, as {@link Attribute#need}.
+     */
     public void checkKnown(String path, Attribute.Need need) {
         new NeededFields(this).check(path, need);
     }

@@ -143,7 +143,11 @@ public final class Capabilities {
             return List.of();
         }
 
-        /** Returns the values that earlier releases may have observed for the same object, so that their saved plans are not stale. */
+        /**
+         * Returns the observed values in the forms that earlier releases may have reported for the same object. A saved
+         * plan holds a fingerprint of those values. Without these forms, a plan that an earlier release saved would be
+         * rejected as stale although the object is unchanged.
+         */
         default List<Entries> earlierForms(Entries observed) {
             return List.of();
         }

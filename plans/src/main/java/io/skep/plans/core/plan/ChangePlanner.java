@@ -277,7 +277,10 @@ final class ChangePlanner {
         };
     }
 
-    /** What is read through a resource that cannot be imported only seems to be missing, so it shares that resource's error. */
+    /**
+     * Reports that an import failed. If the import of a dependency failed too, reports that dependency's error instead:
+     * skep reads this resource through the dependency, so the resource may only seem to be missing.
+     */
     private Change rejectImport(Resource resource, String id, String reason) {
         Address address = resource.address();
         Diagnostic error = resource.dependencies().stream()
@@ -312,6 +315,8 @@ final class ChangePlanner {
         if (uncertain.filter(Diagnostic::isError).isPresent()) {
             return new Change.NoOp(address);
         }
+        // forcesReplacement was computed before the differences that dependencies cause were added. If only an added
+        // difference forces the replacement, the cause is NEEDS.
         Optional<Change.Cause> cause = forcesReplacement
                 ? Optional.of(Change.Cause.DIFFERENCES)
                 : differences.stream().anyMatch(Difference::forcesReplacement)

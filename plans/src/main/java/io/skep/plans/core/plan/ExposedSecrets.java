@@ -69,8 +69,8 @@ public final class ExposedSecrets {
     }
 
     /**
-     * Warns about such values, and returns the entries that rewrite the resources which the plan does not change. A
-     * change stores the desired spec anyway.
+     * Warns about sensitive values that the state holds in clear, and returns the journal entries that rewrite them.
+     * Only unchanged resources get an entry, because a change stores the desired spec anyway.
      */
     static List<JournalEntry> plan(
             PlanInputs inputs,

@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
 record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> diagnostics) {
 
     static MovedResources of(Topology topology, State state, ResourceTypes types) {
-        // An apply does this when it ends, unless it is killed. An import names the successor itself.
+        // A create-before-destroy replacement deposes the old object first. If the new object is then not created, the
+        // apply makes the old object current again when it ends. A killed apply cannot do that, so the plan does it
+        // here. An address that awaits an import is skipped, because the import supplies the new object.
         List<JournalEntry> entries = new ArrayList<>(UnfinishedReplacements.undo(
                 state,
                 topology.directives().imports().keySet().stream()
@@ -161,6 +163,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             }
         }
 
+        /** Returns whether the stored and the desired object cannot coexist, as when both have the same name. */
         private boolean hasSameName(ResourceState stored, Resource desired) {
             return Naming.of(types.of(desired.address()))
                     .coexistenceConflict(desired.address(), stored.spec(), desired.spec())
@@ -237,6 +240,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 return Optional.of(exact.to());
             }
             Move blockMove = bySource.get(current.block());
+            // A move of a whole block keeps each instance's key. If there is no such move, or its destination is a
+            // single instance, only the move of an enclosing module can apply.
             return blockMove == null || blockMove.to().key().isPresent()
                     ? moduleMoves.stream()
                             .flatMap(move -> current.afterModuleMove(move.from(), move.to()).stream())

@@ -244,8 +244,9 @@ final class StepGraphBuilder {
     }
 
     /**
-     * Returns whether a deposed instance stays until its dependency has been destroyed and created again, because its successor
-     * needs the new one. For example, a secret holds the old password until there is a secret with the new one.
+     * Returns whether a deposed instance must stay until its dependency has been destroyed and created again. That is
+     * the case if the instance's replacement waits for the new dependency. For example, a secret holds the old password
+     * until there is a secret with the new password.
      */
     private boolean outlivesReplacement(Address address, Address dependency) {
         Address current = address.withoutDeposedSuffix();
@@ -259,7 +260,11 @@ final class StepGraphBuilder {
                         .isPresent();
     }
 
-    /** The successor of a jump host leads to the hosts behind it too. Otherwise all of them would go before it. */
+    /**
+     * Returns whether the dependency is the resource's jump host, and is being replaced. The new jump host reaches the
+     * same hosts as the old one. So the usual rule, that dependents are destroyed first, is waived: it would destroy
+     * the hosts behind the jump host before replacing it.
+     */
     private boolean isReplacedJumpHost(Address address, Address dependency) {
         return dependency.is(Kinds.HOST)
                 && context.change(dependency) instanceof Change.Replace

@@ -103,8 +103,11 @@ final class TargetSelection {
     }
 
     /**
-     * A stack is no resource, so its address, or that of its module, stands for those that it declares or declared. One that may be
-     * another's is excluded with it, but not targeted.
+     * Returns the resources that the patterns of {@code -target} or {@code -exclude} match.
+     *
+     * <p>A stack is not a resource itself. So the address of a stack, or of its module, matches the resources that the
+     * stack declares or used to declare. If it is uncertain whether a resource belongs to the stack, {@code -exclude}
+     * matches the resource and {@code -target} does not.
      */
     static SortedSet<Address> match(
             PlanInputs inputs, BlockOwners owners, List<String> patterns, String option, Diagnostics diagnostics) {
@@ -137,7 +140,11 @@ final class TargetSelection {
         }
     }
 
-    /** A service needs its image on every node. But an engine that has more to change might restart without a drain. */
+    /**
+     * Expands the targets, and adds the engines that must load image archives for a selected service. An engine is
+     * added only if loading archives is its only change and it needs no other unselected change. Otherwise the engine
+     * might restart without a drain.
+     */
     private SortedSet<Address> expandTargetsWithLoads(Collection<Address> targets, Set<Address> preloaded) {
         SortedSet<Address> selected = expandTargets(targets);
         if (Collections.disjoint(selected, preloaded)) {
@@ -226,7 +233,11 @@ final class TargetSelection {
         return selected;
     }
 
-    /** A move needs rsync on any node that it passes, but depends on none of them. So this selects no further change. */
+    /**
+     * Returns whether a resource installs rsync and needs no change outside the selection. Moving a volume needs rsync
+     * on each node that the data passes through. The volume does not depend on those packages, so they must be selected
+     * separately.
+     */
     private boolean installsRsync(Address address, SortedSet<Address> selected) {
         return address.block().equals(Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE))
                 && changes.get(address) instanceof Change.Create

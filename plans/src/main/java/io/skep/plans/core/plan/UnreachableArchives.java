@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Warns of a rollout of a preloaded image while skep cannot see, and so does not load, the archives of a node. */
+/**
+ * Warns if a plan changes a service with a preloaded image while a node's engine is unreachable. skep cannot check or
+ * load that engine's image archives, so tasks on the node may fail to start or keep an old image.
+ */
 final class UnreachableArchives {
     private static final int MAX_LISTED = 5;
 

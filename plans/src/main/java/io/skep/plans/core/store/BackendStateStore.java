@@ -221,7 +221,8 @@ public class BackendStateStore implements StateStore {
 
     /** Deletes the state even if another run holds its lock. */
     public final void deleteWithoutLock() {
-        // Reads first, so that a refusal is not reported as a partial change.
+        // Reads before notifying the listener. If the backend refuses access, the failure is then not reported as a
+        // partial change.
         backend.names();
         changeListener.run();
         backend.clear();
@@ -277,7 +278,7 @@ public class BackendStateStore implements StateStore {
         return next;
     }
 
-    /** Returns how a state differs from the stored one. There is nothing to compare with if that is missing or damaged. */
+    /** Returns how a state differs from the stored state, or no changes if the stored state is missing or damaged. */
     private List<RunChange> changesTo(State next) {
         try {
             return new StateLoader(backend, codec, Optional::empty)
@@ -372,8 +373,10 @@ public class BackendStateStore implements StateStore {
     }
 
     /**
-     * Writes the snapshot for the state's serial if it is missing because the previous run was killed. Also replaces
-     * that run's journal with a copy, so that if the process was only suspended, its open file no longer refers to the
+     * Writes the snapshot for the state's serial if the previous run ended without writing it.
+     *
+     * <p>That run was probably killed, but its process may only be suspended, with the journal file still open. So this
+     * method also replaces the journal with a copy. If the process resumes, it appends to a file that is no longer the
      * stored journal.
      */
     private void checkpoint(State state) {

@@ -194,6 +194,8 @@ public final class SharedKeys {
 
     private SortedMap<String, String> withLocalAdditions(State state) {
         SortedMap<String, String> files = directory.read();
+        // If the local CA is not the one that the state refers to, the local TLS files are outdated and must not be
+        // uploaded.
         if (!backendFiles.keySet().containsAll(files.keySet()) && !usage.hasCurrentCa(state)) {
             files.keySet().removeIf(name -> name.startsWith(GeneratedKeys.TLS + "/"));
         }

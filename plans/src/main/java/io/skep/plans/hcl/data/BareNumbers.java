@@ -30,8 +30,11 @@ public final class BareNumbers {
     private BareNumbers() {}
 
     /**
-     * Returns a number as a string literal with its original spelling, if the predicate accepts that string. In HCL, only if
-     * it would refuse the number's own string. Returns any other expression unchanged.
+     * Converts a number to a string literal with its original spelling, if the predicate accepts that spelling. Returns
+     * the expression unchanged if it is not a number, or is not converted.
+     *
+     * <p>In HCL there is a second condition: the number has leading or trailing zeros, and the predicate rejects it
+     * without them. For example, {@code 20.10} is converted only if {@code "20.1"} is rejected.
      */
     public static Expression toStringLiteral(Expression expression, Predicate<String> accepts) {
         return expression instanceof Literal.Decimal number
@@ -74,8 +77,9 @@ public final class BareNumbers {
     }
 
     /**
-     * Warns about each number in an untyped value that loses its spelling if it is used as a string. In HCL, where a number is
-     * usually meant as one, only if its name speaks of a version.
+     * Warns about each number in an untyped value that loses its spelling if it is used as a string. In HCL a number is
+     * usually meant as a number, so there the warning needs a name that contains {@code version}, {@code tag} or
+     * {@code release}.
      */
     public static void warnInUntyped(String name, Expression expression, Consumer<Diagnostic> report) {
         if (expression instanceof TupleConstructor list) {
@@ -98,7 +102,7 @@ public final class BareNumbers {
         }
     }
 
-    /** Warns about a number of skep's own HCL that loses zeros as a string. */
+    /** Warns about a number that loses zeros when it is converted to a string. Skips YAML and Terraform files. */
     public static void warnInString(Expression expression, Consumer<Diagnostic> report) {
         if (expression instanceof Literal.Decimal number
                 && hasSpareZeros(number)

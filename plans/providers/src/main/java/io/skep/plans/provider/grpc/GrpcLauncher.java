@@ -43,13 +43,14 @@ public final class GrpcLauncher implements ProviderLauncher {
         private final PluginSchema schema;
         private final Deque<PluginChannel> channels = new ArrayDeque<>();
 
-        /** The process that was asked for the schema serves the first configuration. */
+        /** The process that was started to read the schema. The first configuration reuses it. */
         private Optional<PluginChannel> unused = Optional.empty();
 
         GrpcPlugin(Program program) throws RemoteException, InterruptedException {
             this.program = program;
             ProtoMessage cached = SchemaFiles.content(program.schemaCache());
-            // An earlier release cached no identities.
+            // Queries the provider if there is no cache, or if the cache is from an earlier release of skep, which did
+            // not store the identity schemas.
             if (!cached.has(SchemaFiles.IDENTITIES)) {
                 try {
                     PluginChannel channel = connect();
@@ -57,7 +58,7 @@ public final class GrpcLauncher implements ProviderLauncher {
                     cached = ProtoMessage.EMPTY
                             .with(SchemaFiles.PROTOCOL, channel.protocol())
                             .with(SchemaFiles.RESPONSE, requestSchema(channel))
-                            // Some libraries say with an error diagnostic that the provider has none.
+                            // Some provider libraries answer with an error diagnostic if there are no identity schemas.
                             .with(SchemaFiles.IDENTITIES, channel.callIfImplemented("GetResourceIdentitySchemas"));
                 } catch (RemoteException | InterruptedException e) {
                     stop();

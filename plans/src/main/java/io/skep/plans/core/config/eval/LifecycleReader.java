@@ -101,7 +101,11 @@ final class LifecycleReader {
                 block.header().toString());
     }
 
-    /** Returns whether a block sets {@code destroy = false}. As in OpenTofu it is a constant, so it holds for former instances too. */
+    /**
+     * Returns whether a block sets {@code destroy = false}. As in OpenTofu, the value must be a constant. So it also
+     * applies to an instance that the block no longer declares, such as one whose key was removed from
+     * {@code for_each}.
+     */
     static boolean skipsDestroy(Block parent, BlockType type) {
         return Kinds.isProviderResource(type.kind())
                 && parent.body().blocks(BLOCK_TYPE).stream()

@@ -157,7 +157,11 @@ final class ModuleEvaluation {
         return new FormerInstances(block, address, scope, declarations.locals());
     }
 
-    /** Returns the blocks of this module and its descendants, the most specific first. A stand-in has no instances. */
+    /**
+     * Returns the blocks of this module and its descendants, the most specific first.
+     *
+     * @param withInstances false for a {@linkplain #createStandIn stand-in}, whose blocks have no instances
+     */
     List<DeclaredBlock> declaredBlocks(boolean withInstances) {
         List<DeclaredBlock> declared = new ArrayList<>();
         blocks.values()
@@ -172,7 +176,8 @@ final class ModuleEvaluation {
                                         : List.of(),
                                 formerInstances(block.block(), block.blockAddress()),
                                 evaluation))));
-        // Like prevent_destroy, a provisioner also concerns the instances of a module that there no longer are.
+        // Like prevent_destroy, a provisioner also applies to module instances that the topology no longer declares, so
+        // the provisioners of a stand-in are collected too.
         blocks.values()
                 .forEach(blocksByName -> blocksByName
                         .values()

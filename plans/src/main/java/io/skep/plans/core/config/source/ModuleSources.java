@@ -95,7 +95,10 @@ public final class ModuleSources {
         }
     }
 
-    /** Returns whether an attribute is the version of a registry's module. For any other source, that name is a variable's. */
+    /**
+     * Returns whether an attribute selects the version of a module from a registry. If the module has another kind of
+     * source, {@code version} is an ordinary input variable.
+     */
     public static boolean selectsVersion(Block block, AttributeSyntax attribute) {
         return attribute.name().equals("version")
                 && block.body()
