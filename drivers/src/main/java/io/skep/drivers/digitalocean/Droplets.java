@@ -86,7 +86,10 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
                 .toList();
     }
 
-    /** The plain list omits these, and the specification leaves open whether a filtered one does. */
+    /**
+     * Lists the GPU Droplets. The unfiltered list omits them, and the API specification does not say whether a filtered
+     * list includes them.
+     */
     private List<Droplet> listGpuDroplets() throws RemoteException, InterruptedException {
         return list("?type=gpus");
     }

@@ -82,8 +82,9 @@ public record BackingVm(
     }
 
     /**
-     * Returns a host block that depends on no other instances of its VM's blocks than those that it reads. A reference through
-     * {@code each.value}, a local or a module depends on all instances, which would make every VM wait for every drain.
+     * Returns the host block without its dependencies on the VMs of other hosts. A reference to a VM through {@code
+     * each.value}, a local or a module depends on every instance of the VM's block, which would make every VM wait for
+     * every drain. Only the instances whose values the host reads are kept.
      */
     public static EvaluatedBlock withoutOtherVms(EvaluatedBlock block) {
         Value driver = OpaqueValues.entry(block.body().get("driver"), VmReference.DRIVER);
@@ -154,8 +155,9 @@ public record BackingVm(
     }
 
     /**
-     * Returns the difference by which a change restarts the host. The protocol does not say whether an update reboots a machine,
-     * so every update counts unless it changes only live attributes. So does a new part.
+     * Returns a difference for the plan if a change to the VM or its parts may restart the host. The provider protocol
+     * does not say whether an update reboots a machine, so every update counts as a restart unless it changes only live
+     * attributes. Creating a new part also counts as a restart.
      */
     public Optional<Difference> restart(Change change) {
         if (change instanceof Change.Create && parts.contains(change.address())) {
@@ -190,7 +192,11 @@ public record BackingVm(
         return values.with(FOUND_AT, site.settings().get(FOUND_AT));
     }
 
-    /** Drops the differences that a {@code moved} block causes. A machine's user data matters only at its first boot. */
+    /**
+     * Drops two kinds of difference that do not affect the machine. One is the VM's new resource address after a {@code
+     * moved} block. The other is a switch from one {@code cloud_init} to another, because user data matters only at the
+     * first boot.
+     */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
         Optional<Value> foundAt = HostValues.READER.read(observed).foundAt().map(Text::new);
         return foundAt.isEmpty()

@@ -43,9 +43,10 @@ record ChangedAddress(MachineIdentity identity) {
     }
 
     /**
-     * Returns the observation with the endpoint at the configured address if the machine is there, and unchanged if the
-     * address is the same or belongs to another machine. The host is unreachable if nothing answers at either address,
-     * because a mistyped address must not discard what the state knows about the machine.
+     * Checks whether the host's machine has moved to the configured address. If so, returns the observation with the
+     * new endpoint. If the address is unchanged or belongs to another machine, returns the observation as it is. If
+     * nothing answers at either address, reports the host as unreachable, because a mistyped address must not discard
+     * what the state knows about the machine.
      */
     Observed follow(ReadContext context, RefreshTarget target, HostTag tag, Observed.Present atStoredAddress)
             throws RemoteException, InterruptedException {

@@ -387,7 +387,10 @@ public final class HostType
         return BackingVm.of(host.after()).flatMap(vm -> vm.restart(dependency)).isPresent();
     }
 
-    /** A node has these steps itself, around its drain. */
+    /**
+     * Returns the outage steps for a host that has an engine but no node. A node runs these steps itself, around its
+     * drain.
+     */
     private OutageSteps outageStepsOf(Address host, PlanContext context) {
         boolean hasOnlyEngine = context.isStored(host.engine()) && !context.isStored(host.node());
         return hasOnlyEngine ? outageSteps : OutageSteps.NONE;

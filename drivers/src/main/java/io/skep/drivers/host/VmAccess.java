@@ -30,8 +30,9 @@ public final class VmAccess {
     private static final List<String> SHOWN = List.of("address", "private_address", "port", "user", "host_key");
 
     /**
-     * The output with the key file that the state named before this user's topology named another. That may be the same key
-     * elsewhere, or one that only the machine's successor will admit.
+     * The output that remembers the previous SSH key file after the topology has named a different one. The new file
+     * may be the same key at another path, as on another user's computer. But it may also be a new key that only the
+     * machine's replacement will accept, and then skep still needs the previous file to log in.
      */
     static final String FORMER_KEY = "former_key";
 
@@ -41,7 +42,10 @@ public final class VmAccess {
 
     private VmAccess() {}
 
-    /** Returns the settings at which the host's present machine answers, whatever the topology has in store for it. */
+    /**
+     * Returns the settings that reach the host's current machine, even if the topology is about to change or replace
+     * it.
+     */
     static Entries forRefresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Entries stored = HostSpec.Stored.of(target.spec()).merged();
         Optional<BackingVm> desired = target.desired().flatMap(BackingVm::of);
@@ -52,7 +56,9 @@ public final class VmAccess {
         }
         Entries configured = HostSpec.settingsForRefresh(target);
         Optional<Value> formerKey = formerKeyInUse(context, target);
-        // A new address may be one that the VM has already, or one that this plan gives to it or to its successor.
+        // A newly configured address may already be the VM's, or may work only after this plan has updated or replaced
+        // the VM. So keep the stored settings while the host still responds with them. Also keep them if the topology
+        // names another VM, or if a configured setting is sensitive but would be shown.
         boolean keepsStored = !vm.map(VmIdentity::resource).equals(desired.map(BackingVm::resource))
                 || sensitiveSetting(configured).isPresent()
                 || (known && !configured.equals(stored) && ChangedAddress.responds(context, target.address()));
@@ -63,7 +69,7 @@ public final class VmAccess {
                 : stored;
     }
 
-    /** Returns the former key if the machine admits it, and not the present one. */
+    /** Returns the {@link #FORMER_KEY} if the machine accepts that key and rejects the current key. */
     private static Optional<Value> formerKeyInUse(ReadContext context, RefreshTarget target)
             throws InterruptedException {
         Value former = target.outputs().get(FORMER_KEY);

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 public final class DeclaredJumpHosts implements PlanCheck {
     private record Host(Access access) {}
 
-    /** The generic driver has a list of blocks, and a cloud driver has one. */
+    /**
+     * Reads {@code jump} in both of its forms: a list of blocks for the generic driver, and a single block for a cloud
+     * driver.
+     */
     private record Access(
             @Named("jump") List<Hop> chain, @Named("jump") Hop single) {}
 

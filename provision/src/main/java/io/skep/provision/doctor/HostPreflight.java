@@ -91,7 +91,10 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
                 .toList();
     }
 
-    /** The checks know a host by its name, but its block accepts a warning by its address. Two hosts can share a name. */
+    /**
+     * Adds the host's resource address to a finding, because the checks identify a host by name, but a host block
+     * accepts warnings by address. If several hosts share the name, returns the finding unchanged.
+     */
     private static Problem withAddress(Problem finding, SortedMap<Address, CheckedHost> checkedHosts) {
         List<Address> named = checkedHosts.entrySet().stream()
                 .filter(entry -> entry.getValue().name().equals(finding.host()))

@@ -42,7 +42,7 @@ record PreflightChecks(
             // Apply unlocks the node, or makes it leave and rejoin.
             case "swarm" -> false;
             case "pools", "kernel" -> hosts.joining().contains(host);
-            // The engine's packages bring the missing one.
+            // Installing the engine also installs the missing AppArmor package.
             case "apparmor" -> !hosts.installing().contains(host);
             case DiskChecks.STORAGE -> usesOverlayDriver(host);
             default -> true;

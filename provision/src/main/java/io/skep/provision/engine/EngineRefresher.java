@@ -74,7 +74,9 @@ record EngineRefresher(
         };
     }
 
-    /** Reads what every refresh needs in one round trip. A read that is not listed here costs another. */
+    /**
+     * Reads what every refresh needs in one round trip. Each read that is not listed here costs an extra round trip.
+     */
     private ReadOnlyConnection prefetch(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         List<Command> queries = new ArrayList<>(List.of(EngineStatus.COMMAND, HostFacts.COMMAND));
         if (!(managedAttributes.get(EngineSpec.USERS) instanceof Value.Nothing)) {
@@ -93,7 +95,8 @@ record EngineRefresher(
     private Observed refresh(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
         EngineStatus status = EngineStatus.read(host);
         if (!status.installed()) {
-            // The preflight reports a leftover file that is no JSON object.
+            // A leftover daemon.json that is not a JSON object counts as empty here, because the preflight check
+            // reports it.
             survey(
                     host,
                     status,
@@ -158,7 +161,10 @@ record EngineRefresher(
         EngineSurvey.of(context).readings().put(target.address(), reading);
     }
 
-    /** Returns whether an earlier apply has left a restart to do that no other difference may show. */
+    /**
+     * Returns whether an interrupted apply still owes the engine a restart. The host's files may already match the
+     * topology, in which case no other difference would put that restart in the plan.
+     */
     private boolean isInterrupted(ReadOnlyConnection host, EngineStatus status, EngineFiles files)
             throws RemoteException, InterruptedException {
         boolean unfinishedInstall = target.pending()

@@ -70,7 +70,8 @@ public final class EngineSteps {
             return step;
         }
         Entries found = host instanceof Change.Replace ? Entries.NONE : observedValues(context, address);
-        // An interrupted first apply has stored its spec, whether or not it got to write it.
+        // An interrupted first apply has stored its spec in the state, whether or not it wrote those settings to the
+        // host.
         Set<String> written =
                 create.resumed() ? OriginalSettings.sharedNames(context.storedSpec(address), found) : Set.of();
         return step.withSpec(OriginalSettings.withTakeovers(step.spec(), written, found, create.resumed()));

@@ -106,7 +106,10 @@ public final class EngineType
         return new Resource(hostAddress.as(KIND), EngineSpecReader.read(engineBody), dependencies, range.toString());
     }
 
-    /** The earlier values are only on the host, because they may hold credentials. */
+    /**
+     * Notes that a removed setting returns to the value that it had before skep set it. The note cannot show that
+     * value: original values may hold credentials, so they are stored only on the host.
+     */
     @Override
     public List<String> notes(Change.Update update) {
         Set<String> kept = OriginalSettings.settingsOf(update.after()).keySet();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * The spec of a firewall. Its outputs hold only {@code member}.
  *
- * @param rawSshFrom tells an unset list, which admits any source, from an unknown one, which admits none
+ * @param rawSshFrom distinguishes an unset list, which admits any source, from an unknown list, which admits none
  * @param member whether the host is in a swarm, so that the firewall must be told about changes of membership
  */
 record FirewallSpec(

@@ -71,7 +71,10 @@ public final class FirewallType extends OnHostType {
         return status.has("installed") ? observe(context, target, status) : new Observed.Absent();
     }
 
-    /** Rules are not parsed back. The values are those of the spec that renders the host's file. */
+    /**
+     * Observes the firewall without parsing its rules. Instead, it renders the stored spec and then the desired spec,
+     * and reports the first one that matches the host's file.
+     */
     private static Observed observe(ReadContext context, RefreshTarget target, FirewallStatus status) {
         Entries stored = target.spec();
         Optional<Entries> applied = Stream.concat(Stream.of(stored), target.desired().stream())

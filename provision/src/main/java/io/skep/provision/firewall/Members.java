@@ -84,8 +84,9 @@ final class Members {
     }
 
     /**
-     * Returns the recorded addresses, and those of the nodes that have no record, for example because {@code -target}
-     * selects only a firewall. A new firewall must not cut those off.
+     * Returns the members' addresses from the state, plus the addresses of nodes for which the state has no member
+     * addresses. A node can be missing there because {@code -target} selected only a firewall, for example. A new
+     * firewall must not cut such a node off.
      */
     static SortedSet<String> current(ReadContext context, Set<Address> excluded) {
         List<String> addresses = new ArrayList<>(recorded(context, excluded));
@@ -100,7 +101,9 @@ final class Members {
         return literals(addresses);
     }
 
-    /** Sends the members to those of the given firewalls that are in force on a member. */
+    /**
+     * Writes the members' addresses to each given firewall whose host is in the swarm. Skips hosts that are still down.
+     */
     static void publish(ApplyContext context, Collection<Address> firewalls, SortedSet<String> addresses)
             throws RemoteException, InterruptedException {
         for (Address firewall : firewalls) {
@@ -119,7 +122,11 @@ final class Members {
                 "cannot update the swarm's members in the firewall");
     }
 
-    /** A dead host must not block its own replacement. If it returns, the next plan finds its members outdated. */
+    /**
+     * Returns whether a firewall was unreachable during the refresh and still is. Such a firewall is skipped, because a
+     * dead host must not block its own replacement. If the host comes back, the next plan finds its list of members
+     * outdated.
+     */
     private static boolean isStillDown(ApplyContext context, Address firewall) throws InterruptedException {
         if (!(context.observed(firewall) instanceof Observed.Unreachable)) {
             return false;
@@ -133,6 +140,7 @@ final class Members {
         }
     }
 
+    /** Returns the candidates that are IP addresses, with any port removed. Omits loopback and wildcard addresses. */
     private static SortedSet<String> literals(List<String> candidates) {
         return candidates.stream()
                 .map(text -> text.replaceFirst("^(?:\\[(.*)]|([^:]*)):\\d+$", "$1$2"))

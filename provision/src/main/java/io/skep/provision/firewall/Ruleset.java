@@ -55,7 +55,10 @@ final class Ruleset {
         return rules;
     }
 
-    /** Only an allow block that names a swarm port opens it to others. A range that includes it does not. */
+    /**
+     * Returns the rules for the swarm's ports. An allow block opens such a port to non-members only if it names exactly
+     * that port. A range that includes the port does not open it.
+     */
     private static List<String> swarmRules(FirewallSpec spec) {
         List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts().known());
         List<String> rules = new ArrayList<>(fromMembers("accept"));
@@ -67,7 +70,8 @@ final class Ruleset {
     private static List<String> inputRules(FirewallSpec spec, FirewallStatus host) {
         List<String> rules =
                 new ArrayList<>(List.of("type filter hook input priority -10; policy drop;", "iifname \"lo\" accept"));
-        // These precede the rule for established connections, so that a former member loses those too.
+        // The swarm's rules precede the rule that accepts established connections, so that a host that is no longer a
+        // member also loses the connections that it has open.
         List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts().known());
         swarmPorts.forEach(port -> rules.add(destination(port) + " jump swarm"));
         if (!swarmPorts.isEmpty()) {

@@ -76,8 +76,9 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
     }
 
     /**
-     * Returns the current form of rules that an earlier release stored. A real host needs an apply to get them, but a
-     * simulated one has nothing to correct, and a stored fleet keeps its empty plan.
+     * Converts rules that an earlier release stored on a simulated host to the current format. A real host gets the new
+     * rules from an apply. A simulated host has no real firewall to correct, so converting its rules here keeps its
+     * plan empty after an upgrade of skep.
      */
     private static String migrate(String rules) {
         return rules.contains("chain direct")

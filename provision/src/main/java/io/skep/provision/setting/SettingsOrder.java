@@ -34,8 +34,9 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Orders the settings of each host by kind and around its engine, and rolls each block through the hosts in use. It gives
- * way to the order of outages, and to {@code depends_on}.
+ * Orders each host's settings by kind, and before or after the steps of the host's engine. It also rolls out each block
+ * one batch of hosts at a time, on the hosts that are in use. These orders are preferences: the order of outages and
+ * {@code depends_on} take precedence.
  */
 public final class SettingsOrder implements OrderRule {
 
@@ -121,7 +122,10 @@ public final class SettingsOrder implements OrderRule {
         return warnings;
     }
 
-    /** Warns if a reboot depends on the setting's own host, which evaluation cannot tell where it is written with {@code self}. */
+    /**
+     * Warns if {@code reboot} depends on a value of the setting's own host that is not known yet. Evaluation cannot
+     * detect this when the expression uses {@code self}.
+     */
     private static Optional<Diagnostic> unknownReboot(PlanContext context, Placed setting) {
         Value reboot = setting.step().spec().get("reboot");
         Awaits awaits = Awaits.of(List.of(reboot));
@@ -136,9 +140,13 @@ public final class SettingsOrder implements OrderRule {
                 .withHint("This plan does not reboot the host. " + awaits.hint()));
     }
 
-    /** Sorts and chains one host's settings: removals in reverse, and then the others. A dependency moves forward. */
+    /**
+     * Sorts one host's settings in place, and makes each wait for the previous one. Removals come first, in reverse
+     * default order, and then the other changes. A setting is moved ahead of any setting that depends on it.
+     */
     private static void chain(StepGraph graph, List<Placed> settings) {
-        // A host keeps its restic until the one from another source has arrived.
+        // When restic's source changes, install the new restic before removing the old one, so that the host always has
+        // one.
         List<Placed> restic = settings.stream().filter(Placed::isRestic).toList();
         restic.stream()
                 .filter(each -> !each.step().remove())
@@ -183,7 +191,8 @@ public final class SettingsOrder implements OrderRule {
         List<Node> self = List.of(setting.node());
         boolean interrupts = setting.spec().interruptsEngine();
         if (setting.step().remove() && (!interrupts || context.change(host.engine()) instanceof Change.Delete)) {
-            // What leaves the host may use the setting until it is gone.
+            // A node or engine that is being destroyed may use the setting until it is gone, so remove the setting
+            // afterward.
             Stream.of(host.node(), host.engine())
                     .filter(address -> context.change(address) instanceof Change.Delete)
                     .forEach(address -> order(graph, graph.steps(address).getLast(), self));
@@ -200,14 +209,19 @@ public final class SettingsOrder implements OrderRule {
         } else if (!engine.isEmpty()) {
             order(graph, engine.getLast(), self);
         }
-        // Tasks arrive with the join. And a failed setting must not leave a node drained.
+        // Apply the setting before the node's steps, because tasks arrive as soon as the node joins. There are two
+        // exceptions among the settings that follow the engine. Restic must not hold up a join. And the update of an
+        // existing node must not wait, because a failed setting would leave that node drained.
         if (setting.precedesEngine() || !(setting.isRestic() || context.change(host.node()) instanceof Change.Update)) {
             order(graph, setting.node(), node);
         }
         return !setting.precedesEngine() || engine.isEmpty() || graph.comesAfter(engine.getLast(), setting.node());
     }
 
-    /** A setting that stops naming a host, such as a list of clients or targets, changes once that host's tasks have left. */
+    /**
+     * Orders the settings that stop naming a destroyed host after that host's drain. For example, another host's list
+     * of clients must keep the host until its tasks have left.
+     */
     private static void afterDrain(StepGraph graph, Address host, Collection<List<Placed>> settings) {
         List<Node> node = graph.steps(host.node());
         node.stream()
@@ -222,7 +236,7 @@ public final class SettingsOrder implements OrderRule {
                         }));
     }
 
-    /** Workers go first, as in an upgrade. */
+    /** Makes each batch of hosts wait for the previous batch of the same block. Workers go first, as in an upgrade. */
     private static void roll(StepGraph graph, PlanContext context, List<Placed> block) {
         Comparator<Address> workersFirst = Comparator.comparing((Address host) -> TopologyFacts.SwarmNode.of(
                                 context.spec(host.node()).orElse(Entries.NONE))
@@ -237,7 +251,8 @@ public final class SettingsOrder implements OrderRule {
                         Math.max(1, block.getFirst().spec().batch().known().orElse(1))))
                 .map(hosts -> hosts.stream().flatMap(List::stream).toList())
                 .toList();
-        // Neighbors suffice until other edges reverse a pair.
+        // Ordering each batch after the previous one normally orders all of them. Once an existing dependency forces a
+        // pair into the opposite order, that chain is broken, so from then on order each batch after every earlier one.
         boolean reversed = false;
         for (int index = 1; index < batches.size(); index++) {
             for (int earlier = index - 1; earlier >= 0 && (reversed || earlier == index - 1); earlier--) {
@@ -259,7 +274,10 @@ public final class SettingsOrder implements OrderRule {
                 : setting.node();
     }
 
-    /** Orders as much of a chain as is possible after a step. Returns false if that is none of it. */
+    /**
+     * Orders {@code earlier} before the first step of the chain that can follow it, and thus before the rest of the
+     * chain. Returns false if no step of the chain can follow it.
+     */
     private static boolean order(StepGraph graph, Node earlier, List<Node> chain) {
         for (Node later : chain) {
             if (graph.comesAfter(later, earlier) || graph.prefer(later, earlier)) {

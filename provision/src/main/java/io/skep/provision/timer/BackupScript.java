@@ -60,7 +60,10 @@ final class BackupScript {
                 .toList();
     }
 
-    /** Returns whether a file is what an earlier release wrote for a script. The code of 0.3.0 differs from spec to spec, and is known by one line. */
+    /**
+     * Returns whether a file is what an earlier release wrote for a script. The code that skep 0.3.0 wrote varies with
+     * the spec, so it is recognized by one characteristic line. The code of 0.4.0 is recognized by its digest.
+     */
     static boolean isFromEarlierRelease(String file, TimerScript script) {
         if (file.lines().anyMatch(BackupRecord.OUTDATED_LINE::equals)) {
             return true;
@@ -72,7 +75,10 @@ final class BackupScript {
                 && TimerCommands.digest(file.substring(end)).equals(DIGEST_OF_0_4);
     }
 
-    /** Replaces the script of an earlier release, which would take any backup for a scheduled one, and apply {@code keep}. */
+    /**
+     * Replaces the host's backup script if an earlier release wrote it. Such a script treats every backup as a
+     * scheduled one, so it would apply {@code keep} and expire snapshots after a manual backup too.
+     */
     static void update(Connection connection, Address host, BackupSpec spec)
             throws RemoteException, InterruptedException {
         List<TimerScript> scripts = of(spec);

@@ -79,8 +79,10 @@ public final class BackupType extends TimerType implements Diffing {
     }
 
     /**
-     * The script of 0.3.0 would stop the volume's keeper, so it goes in the plan that starts the keeper. In any other plan it is only
-     * a warning of {@link OutdatedBackupScripts}.
+     * Returns whether this plan must replace a backup script of an earlier release. The script that skep 0.3.0 wrote
+     * would stop the volume's keeper container, so the plan that starts the keeper also replaces the script. The script
+     * is replaced as well if the state does not have this resource. In any other plan, {@link OutdatedBackupScripts}
+     * only warns about the script.
      */
     @Override
     boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
@@ -89,7 +91,10 @@ public final class BackupType extends TimerType implements Diffing {
         return unkept || target.stored().isEmpty();
     }
 
-    /** The last good backup of a volume is none of its successor's. */
+    /**
+     * Updates the backups when their volume is replaced, because the old volume's last good backup does not cover the
+     * new volume.
+     */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
         String volume = BackupSpec.of(desired).volume();
@@ -100,7 +105,11 @@ public final class BackupType extends TimerType implements Diffing {
                 : List.of();
     }
 
-    /** A former host that is lost, or has another address now, must not keep the backups from their new one. */
+    /**
+     * Returns the host in the state if it can still be read, and otherwise the host in the topology. When a volume
+     * moves because its old host is lost or has another address, the failure to read the old host must not block the
+     * backups on the new host.
+     */
     @Override
     protected Address hostToRead(ReadContext context, RefreshTarget target) {
         Address stored = super.hostToRead(context, target);
@@ -211,7 +220,10 @@ public final class BackupType extends TimerType implements Diffing {
 
     record InstallBackupTimer(Address address, Address target, Entries spec) implements Step {
 
-        /** {@code keep} counts each volume by itself, so it removes nothing of one that is replaced. */
+        /**
+         * Reports that snapshots expire if the new {@code keep} retains fewer of them. A replaced volume is the
+         * exception: {@code keep} applies to each volume separately, so it removes none of the old volume's snapshots.
+         */
         @Override
         public List<Effect> effects(PlanContext context) {
             boolean shortens = !(context.change(address.as(Kinds.VOLUME)) instanceof Change.Replace)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Makes a manual backup, which pushes out no other snapshot. It goes on if skep stops waiting for it.
  *
  * @param spec the spec of the backups, without its credentials
- * @param stamp is new for each backup, or else the host would answer with the result of an earlier one
+ * @param stamp a value unique to this backup; if it were reused, the host would return an earlier backup's result
  */
 public record RunBackup(Address address, Address target, Entries spec, String stamp) implements Step {
 

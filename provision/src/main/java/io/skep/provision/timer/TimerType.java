@@ -59,7 +59,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
                 engine.location());
     }
 
-    /** Returns what the names of a resource's scripts start with, and those of no other resource on its host. */
+    /**
+     * Returns the prefix of the names of a resource's scripts. No other resource's scripts on that host may start with
+     * it.
+     */
     abstract String group(Entries spec);
 
     abstract List<TimerScript> scripts(Entries spec);
@@ -70,7 +73,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
      */
     abstract boolean isFromEarlierRelease(String file, TimerScript script);
 
-    /** Returns whether such a file has to go even if the spec is unchanged. */
+    /**
+     * Returns whether a script that an earlier release of skep wrote must be rewritten even though the spec is
+     * unchanged.
+     */
     boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
         return false;
     }
@@ -89,7 +95,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
         return List.of();
     }
 
-    /** Scripts are not parsed back. The values are those of the spec that renders the host's files. */
+    /**
+     * Reads the timers without parsing their scripts. Instead, it renders the stored spec and then the desired spec,
+     * and reports the first one whose scripts match the host's files.
+     */
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
@@ -134,7 +143,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
         return match;
     }
 
-    /** Refuses a host that cannot run timers. For a host that cannot be asked yet, the step does. */
+    /**
+     * Refuses a host that cannot run timers. If the host cannot be queried during planning, the installing step checks
+     * it.
+     */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {

@@ -58,7 +58,10 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                                 + ". Choose another subnet or other zones."));
     }
 
-    /** A policy that does not allow the question must still be able to launch hosts. */
+    /**
+     * Returns the zones that offer the instance type, or an empty list if the IAM policy forbids that query. A user
+     * with such a policy must still be able to launch hosts.
+     */
     private static List<String> preferredZones(Ec2Region region, String instanceType)
             throws RemoteException, InterruptedException {
         try {

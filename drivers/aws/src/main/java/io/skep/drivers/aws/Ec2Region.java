@@ -58,7 +58,10 @@ record Ec2Region(
         }
     }
 
-    /** EC2 names no wait. The jitter keeps hosts that are created together from retrying together. */
+    /**
+     * Sleeps for the delay plus a random jitter. EC2 sends no {@code Retry-After} header, so skep chooses the delay.
+     * The jitter keeps hosts that are created together from retrying together.
+     */
     private void awaitRateLimit(Duration delay) throws InterruptedException {
         Duration wait = delay.plusMillis(ThreadLocalRandom.current().nextLong(delay.toMillis()));
         progress.accept("Waiting " + Math.ceilDiv(wait.toMillis(), 1000) + "s for the rate limit of EC2 in " + name);

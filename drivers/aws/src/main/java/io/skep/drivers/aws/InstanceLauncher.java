@@ -50,7 +50,10 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
             }
             spent.add(instance.instanceId());
         }
-        // EC2 remembers a token for a day or more, but lists its instance for an hour. Any number may thus be spent.
+        // A client token is spent once the instance that it launched has been terminated. EC2 remembers a token for a
+        // day or more, but lists a terminated instance for only an hour, so the list above may miss any number of spent
+        // tokens. The loop therefore tries one token after another. Only replies that contain a terminated instance
+        // count toward the limit; refused tokens do not.
         int terminatedReplies = 0;
         while (terminatedReplies < MAX_TERMINATED_REPLIES) {
             String token = clientToken(tag, groups, spent);

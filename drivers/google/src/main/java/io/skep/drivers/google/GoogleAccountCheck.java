@@ -129,7 +129,10 @@ final class GoogleAccountCheck {
         return image.flatMap(found -> found);
     }
 
-    /** An error even for the default image, because one that is not known yet is hardly smaller than Debian's. */
+    /**
+     * Fails if the disk is smaller than the image. This applies even when the default image stands in for an image that
+     * is not known yet, because that image is unlikely to be smaller than Debian's.
+     */
     private void checkDiskSize(Image image) {
         Optional<Long> size = settings.disk().map(GoogleSettings::gigabytes);
         if (size.isPresent() && size.get() < image.getDiskSizeGb()) {

@@ -93,7 +93,8 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
     public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
         GoogleSettings given = GoogleSettings.known(settings);
         Map<CloudId, CloudIdSource> ids = new HashMap<>();
-        // A successor has the same link, but what was attached to its predecessor must be attached again.
+        // A replacement instance has the same link as the old one, but whatever was attached to the old instance must
+        // be attached again. So its ID counts as new.
         ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
         ids.put(
                 CloudId.ZONE,

@@ -115,6 +115,8 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
         if (!comparison.isSuccess() || !comparison.stdout().startsWith(ONLY_DAEMON_JSON)) {
             return true;
         }
+        // Only daemon.json differs from its backup. A restart is due unless the backup parses and every changed key is
+        // reloadable.
         String backup = comparison.stdout().substring(ONLY_DAEMON_JSON.length());
         return JsonValues.parseObject(backup.isBlank() ? "{}" : backup)
                 .filter(earlier -> DaemonSettings.isReloadable(DaemonSettings.changedKeys(earlier, daemonJson)))

@@ -38,7 +38,11 @@ public record EngineStatus(
             + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
             + "\"swarm\":{{json .Swarm.LocalNodeState}}}";
 
-    /** Starting dockerd for its version costs as much as all the rest, so the engine answers if it runs that very file. */
+    /**
+     * The script behind {@link #COMMAND}. {@code dockerd --version} takes as long as the rest of the script. So if the
+     * running engine was started from the installed binary, the script reports the running version as the installed
+     * one.
+     */
     private static final String SCRIPT =
             """
             command -v dockerd > /dev/null || { [ ! -d /var/snap/docker/current ] || echo snap; exit 0; }

@@ -48,7 +48,11 @@ public final class SwarmStateFiles {
         }
     }
 
-    /** A manager keeps its Raft log, which may be the only one. Any other node starts outside the swarm and rejoins. */
+    /**
+     * Returns the script that repairs a node's damaged swarm files. A manager with a known address keeps its Raft log,
+     * which may be the only copy. On any other node the directory is moved aside, so the engine starts outside the
+     * swarm and the node rejoins.
+     */
     private static String repair(EngineHost host, String directory, List<String> damaged) {
         TopologyFacts.SwarmNode node =
                 TopologyFacts.SwarmNode.of(host.context().outputs(host.engine().node()));

@@ -101,7 +101,8 @@ public record InstallEngine(
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
             if (before.installed()) {
-                // The new packages may bring others that reload the system's settings.
+                // The new packages may pull in other packages that reload the system's settings, so preserve IP
+                // forwarding first.
                 Forwarding.keep(host);
             } else {
                 writeInitialSettings(host, snapshot, before, resolved);
@@ -127,11 +128,14 @@ public record InstallEngine(
         } else {
             Forwarding.keep(host);
         }
-        // A rollback selects by version, so it would only install another build of the previous version again.
+        // If only the build changes and the version stays, there is nothing to roll back to: a rollback selects
+        // packages by version, so it would not bring back the previous build.
         boolean isSameVersion =
                 desired.allowsVersion(previousVersion) && EngineVersion.matches(previousVersion, after.binaryVersion());
         boolean canRollBack = !previousVersion.isEmpty() && desired.rollsBack() && !isSameVersion;
-        // An existing engine that was not running may need the settings from the next step before it can start.
+        // Verify the engine after a first installation, when a rollback is possible, or when a working engine got new
+        // packages or needs a restart. An existing engine that was not running is otherwise not verified here, because
+        // it may need the settings from the next step before it can start.
         if (!before.installed()
                 || canRollBack
                 || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {

@@ -50,7 +50,8 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
         List<String> loaded = new ArrayList<>();
         List<String> archives = EngineSpec.of(context.resolve(spec)).preload().require();
         OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
-        // An archive may take a tag from a later one, which must then be there to take it back.
+        // Check that every archive is readable first. Loading one archive may overwrite a tag that belongs to a later
+        // archive, which must then be loaded too in order to restore the tag.
         for (String archive : archives) {
             try {
                 LocalFile.open(context.directory(), archive).close();

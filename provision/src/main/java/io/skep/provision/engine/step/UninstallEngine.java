@@ -64,7 +64,10 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
         return Entries.NONE;
     }
 
-    /** A host without an engine has none, so that an interrupted uninstallation is completed. */
+    /**
+     * Returns whether the host has an engine that this installer did not install. Returns false if no engine is
+     * installed, so that an interrupted uninstallation can finish.
+     */
     private static boolean hasEngineFromAnotherSource(EngineHost host, EngineInstaller installer)
             throws RemoteException, InterruptedException {
         return host.readStatus().installed()

@@ -9,10 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a host says about the device of a local mount, which is a path, a label or a UUID. */
+/**
+ * Chooses the disk of a local mount, and checks it against the host's facts. Refuses a disk that is unsafe to mount or
+ * format, and warns before a disk is formatted or takes the place of another.
+ *
+ * @param device a path, {@code LABEL=...} or {@code UUID=...}
+ */
 record MountDisk(SettingFacts facts, String device) {
 
-    /** Returns the disk that skep's entry in fstab names by its UUID. */
+    /**
+     * Returns the disk in the fstab entry that skep wrote, or empty if there is no such entry or it names no UUID. The
+     * result's {@code device} is always {@code UUID=...}, whatever the topology calls the disk.
+     */
     static Optional<MountDisk> recorded(SettingFacts facts, UndoRecord record) {
         return Optional.of(FstabEntry.sourceOf(record.text(FstabEntry.ENTRY)))
                 .filter(source -> source.startsWith("UUID="))
@@ -20,37 +28,52 @@ record MountDisk(SettingFacts facts, String device) {
     }
 
     /**
-     * Returns the disk to mount. While {@code device} is unchanged, it means the disk that it meant when skep mounted it. For
-     * example, if a boot has swapped {@code /dev/sdb} and {@code /dev/sdc}, then {@code device = "/dev/sdb"} keeps its disk.
+     * Returns the disk to mount. The choice is between the <em>named</em> disk, to which {@code device} points now, and
+     * the <em>recorded</em> disk, which skep mounted before.
+     *
+     * <p>While {@code device} is unchanged in the topology, the recorded disk wins if it is attached. For example, if a
+     * boot has swapped {@code /dev/sdb} and {@code /dev/sdc}, then {@code device = "/dev/sdb"} keeps its disk.
      */
     static MountDisk choose(SettingChange change, String point, String device) {
         MountDisk named = new MountDisk(change.facts(), device);
         Optional<MountDisk> recorded = recorded(change.facts(), change.record());
         boolean unchanged = isDeviceUnchanged(change, device);
-        if (recorded.isEmpty() || named.uuid().equals(recorded.map(MountDisk::device))) {
+        Optional<String> recordedUuid = recorded.map(MountDisk::device);
+        if (recorded.isEmpty() || named.uuid().equals(recordedUuid)) {
+            // No disk is recorded, or the named disk has the recorded UUID, so there is nothing to choose.
             if (!unchanged) {
-                // A copy of the recorded disk has the same UUID, but is not the one that is mounted.
-                named.requireUnique(change, recorded.flatMap(_ -> change.facts().first("source", point)));
+                // The new value of device may name a clone of the recorded disk. A clone has the same UUID, so only
+                // its path distinguishes it from the mounted disk. The fact "source" is the mounted disk's path.
+                Optional<String> mountedPath = recorded.isPresent() ? change.facts().first("source", point) : Optional.empty();
+                named.requireUnique(change, mountedPath);
             }
             return named;
         }
-        MountDisk earlier = recorded.get();
-        if (unchanged && earlier.path().isPresent()) {
-            return earlier;
+        MountDisk recordedDisk = recorded.get();
+        if (unchanged && recordedDisk.path().isPresent()) {
+            // The name no longer points to the recorded disk, but that disk is still attached, so it stays.
+            return recordedDisk;
         } else if (unchanged && named.hasKernelName() && named.path().isPresent()) {
-            change.refuse("the disk that skep mounted at " + point + ", " + earlier.device() + ", is not attached, and "
+            // The recorded disk is gone, and an unrelated disk may have inherited a name such as /dev/sdb at boot.
+            change.refuse("the disk that skep mounted at " + point + ", " + recordedDisk.device() + ", is not attached, and "
                     + device + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
         } else if (named.path().isPresent()) {
+            // The user has changed device, or a stable name such as a label now belongs to another disk.
             change.warn(
                     SettingWarnings.MOUNT_CHANGES_DISK,
                     device + " is not the disk that skep mounted at " + point
                             + ", and takes its place. Settings below it need a second apply.",
-                    "To keep the disk, set device = \"" + earlier.device() + "\".");
+                    "To keep the disk, set device = \"" + recordedDisk.device() + "\".");
         }
+        // If the named disk is not attached, check() reports it as missing.
         return named;
     }
 
-    /** If the record has no note of the device, the plan's differences tell. */
+    /**
+     * Returns whether {@code device} has the value for which skep wrote the fstab entry. If the undo record does not
+     * hold that value, the device counts as unchanged only if the plan lists the changing fields and {@code device} is
+     * not among them.
+     */
     private static boolean isDeviceUnchanged(SettingChange change, String device) {
         if (change.record().has(MountSetting.DEVICE)) {
             return change.record().text(MountSetting.DEVICE).equals(device);
@@ -66,6 +89,7 @@ record MountDisk(SettingFacts facts, String device) {
         return device.matches("/dev/([shv]d|xvd|nvme|mmcblk|loop|ubd|dm-|md\\d)[^/]*");
     }
 
+    /** Returns the disk's path on the host, or empty if the disk is not attached. */
     Optional<String> path() {
         return facts.first("disk", device);
     }
@@ -79,7 +103,12 @@ record MountDisk(SettingFacts facts, String device) {
         return probe("UUID").filter(_ -> isBlockDevice()).map("UUID="::concat);
     }
 
-    /** Refuses a copy of another attached disk, because fstab could not tell them apart. All disks of a Btrfs share a UUID. */
+    /**
+     * Refuses this disk if another attached disk has the same UUID, because fstab could not distinguish the two. Btrfs
+     * is exempt: all disks of one Btrfs file system share a UUID, so a duplicate need not be a clone.
+     *
+     * @param mountedTwin the path of the disk at the mount point, if this disk has the recorded UUID
+     */
     private void requireUnique(SettingChange change, Optional<String> mountedTwin) {
         if (uuid().isEmpty() || probe("TYPE").equals(Optional.of("btrfs"))) {
             return;

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  *     data
  */
 record AptPackages(List<String> names, List<String> replaced) {
-    /** Prints what there is to download. The sample ends after 4 MB or about two seconds. */
+    /**
+     * Prints the packages to download, and measures the mirror's speed by downloading the start of the largest one.
+     * That download stops after 4 MB or about two seconds.
+     */
     private static final String DOWNLOADS_SCRIPT = """
             resolve || exit 0
             files=$(fetchable | sort -k 3,3nr)
@@ -63,8 +66,10 @@ record AptPackages(List<String> names, List<String> replaced) {
     private static final String INSTALLED_STATES = "'^(installed|unpacked|half-|triggers-)'";
 
     /**
-     * Sets {@code $apparmor} to the package without which the engine turns AppArmor off, if the kernel uses AppArmor.
-     * The engine's packages only recommend it. A set of offline packages may not have it, which doctor then reports.
+     * Sets {@code $apparmor} to the package name {@code apparmor} if the kernel uses AppArmor and the host has no
+     * {@code apparmor_parser}. Without that package the engine turns AppArmor off, yet the engine's packages only
+     * recommend it. If apt does not offer the package, as with some offline sets, the variable stays empty and doctor
+     * reports the problem.
      */
     private static final String FIND_APPARMOR = """
             apparmor=
@@ -139,7 +144,10 @@ record AptPackages(List<String> names, List<String> replaced) {
                 "apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session --no-upgrade\n");
     }
 
-    /** Returns a command that installs a plugin of the CLI. It updates the indexes only if they do not lead to it. */
+    /**
+     * Returns a command that installs a plugin of the CLI. If that fails, the command updates apt's indexes and
+     * retries.
+     */
     static Command installPlugin(String name) {
         return AptScript.of(
                 "apt install --no-remove %1$s || { apt update; apt install --no-remove %1$s; }\n".formatted(name));

@@ -34,8 +34,10 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
     }
 
     /**
-     * Returns the repository for the rebuilds of RHEL. Docker's packages for a release of CentOS end with that release, years
-     * before those for RHEL. But they began earlier, so a pinned version or a rollback may need them.
+     * Returns the repository for the rebuilds of RHEL: Docker's RHEL repository, with its CentOS repository as a
+     * fallback unless a mirror is set. Docker stops publishing for a CentOS release years before it stops for the
+     * matching RHEL release. But the CentOS repository goes back to older engine versions, which a pinned version or a
+     * rollback may need.
      */
     static RpmRepository ofRebuilds(DockerRepository docker) {
         RpmRepository rhel = of(docker, "rhel");
