@@ -39,8 +39,9 @@ record HookSpec(
     }
 
     /**
-     * Returns the host that {@code run_on} refers to. Outside modules, a reference is stored without its kind. One that only apply
-     * has chosen is the whole host.
+     * Returns the host that {@code run_on} refers to. Outside modules, the reference is stored without its kind, as
+     * {@code web} for {@code host.web}. If the host was chosen only during the apply, {@code run_on} holds the whole
+     * host object, whose {@code resource} attribute is the reference.
      */
     Optional<Address> runOnHost() {
         Value chosen = runOn instanceof Entries host ? host.get("resource") : runOn;

@@ -171,7 +171,8 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
         if (!(planned.value() instanceof Entries)) {
             throw new RemoteException(writer + " planned no object, which is a bug in the provider", false);
         }
-        // The older SDK may plan a default, or its own spelling, where it was sent the prior value.
+        // For an attribute in ignore_changes, the provider was sent the prior value. The legacy SDK may still plan a
+        // default or its own spelling there, so the prior value is put back.
         return planned.legacy()
                 ? planned.withValue(ConfigValues.restoring(type.block(), planned.value(), prior, ignored))
                 : planned;

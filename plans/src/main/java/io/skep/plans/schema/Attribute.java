@@ -27,14 +27,20 @@ public record Attribute(
     /** When skep must know an attribute's value. */
     public enum Need {
         AT_APPLY,
-        /** A plan is more exact with it. Releases have applied it correctly while unknown, so that only gets a warning. */
+        /**
+         * A known value makes the plan more exact. An unknown value only gets a warning, because earlier releases
+         * applied such topologies correctly.
+         */
         PREFERABLY_TO_PLAN,
         /**
-         * Like {@link #TO_PLAN}, but releases have applied it while it waited for one of skep's own resources. That only gets a
-         * warning, and the plan assumes the value that the state gives, if there is one.
+         * Like {@link #TO_PLAN}, except that a value which waits for one of skep's own resources only gets a warning,
+         * because earlier releases applied such topologies. The plan then assumes the value that the state gives, if
+         * there is one.
          */
         TO_PLAN_OR_ASSUMED,
-        /** It decides which resources or steps there are, so a plan is refused while it waits for a provider's value. */
+        /**
+         * The value decides which resources or steps exist, so a plan is refused while the value waits for a provider.
+         */
         TO_PLAN
     }
 

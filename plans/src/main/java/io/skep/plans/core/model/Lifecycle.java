@@ -49,7 +49,10 @@ public record Lifecycle(
         postconditions = List.copyOf(postconditions);
     }
 
-    /** Returns whether a data source lists such a dependency among its triggers if it awaits it. It awaits every other kind. */
+    /**
+     * Returns whether the triggers of a data source decide if it waits for changes to this dependency. They decide for
+     * hosts and for providers' resources. A data source always waits for a dependency of another kind.
+     */
     public static boolean canAwait(Address dependency) {
         return dependency.is(Kinds.HOST) || Kinds.isFromProvider(dependency.kind());
     }

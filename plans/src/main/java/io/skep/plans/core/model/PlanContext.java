@@ -57,7 +57,10 @@ public interface PlanContext {
         return Collections.emptySortedSet();
     }
 
-    /** Returns what a resource depended on when it was last applied. For one that the plan imports, the topology tells. */
+    /**
+     * Returns what a resource depended on when it was last applied. For a resource that the plan imports, returns its
+     * dependencies in the topology.
+     */
     default SortedSet<Address> storedDependencies(Address address) {
         return Collections.emptySortedSet();
     }
@@ -131,7 +134,10 @@ public interface PlanContext {
                         || effects().has(host, Effect.RestartsMachine.class));
     }
 
-    /** Returns the effects of all steps. Rules can ask for them, but resource types and steps cannot, because they come first. */
+    /**
+     * Returns the effects of all steps. Only order rules can use this method: resource types and steps are consulted
+     * before the effects are known.
+     */
     default PlanEffects effects() {
         return PlanEffects.NONE;
     }

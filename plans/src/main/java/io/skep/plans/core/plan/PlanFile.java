@@ -79,7 +79,10 @@ public final class PlanFile {
         }
     }
 
-    /** Migrates a plan from format 4, whose steps had no effects. They declare them once the plan has been read. */
+    /**
+     * Migrates a plan from format 4, which stored no effects. The lists start empty, and each step declares its effects
+     * once the plan has been read.
+     */
     private static void addEffects(ObjectNode plan) {
         for (JsonNode step : plan.path("steps")) {
             if (step instanceof ObjectNode planned) {
@@ -105,7 +108,10 @@ public final class PlanFile {
         }
     }
 
-    /** Such a plan tells only by these summaries what it does to the sensitive values in the state. */
+    /**
+     * Returns the type of a warning in a plan of format 5, which stored no warning IDs. Two warnings are recognized by
+     * their summaries, because nothing else in such a plan shows what it does to the sensitive values in the state.
+     */
     private static WarningType typeOfUntagged(String summary) {
         return switch (summary) {
             case "Sensitive values in the state" -> PlanWarnings.STATE_HOLDS_SECRETS;

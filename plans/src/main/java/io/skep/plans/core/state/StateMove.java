@@ -65,7 +65,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     public static StateMove ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address source : state.resources().keySet()) {
-            // Objects name their provider configuration, so it stays until an apply has given them the new one.
+            // A provider configuration is not moved. The stored objects refer to its old address until an apply gives
+            // them the new configuration.
             if (source.isInModule(from.toString()) && !source.is(Kinds.PROVIDER)) {
                 moves.put(
                         source,

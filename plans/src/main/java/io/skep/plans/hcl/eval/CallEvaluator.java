@@ -352,8 +352,11 @@ final class CallEvaluator {
     }
 
     /**
-     * Every plan stores the text of the topology and its non-sensitive variables, so a value derived only from those
-     * cannot be kept secret, and {@code sensitive} rejects it. A published module cannot be edited, so there it is only hidden.
+     * Evaluates a call to {@code sensitive}.
+     *
+     * <p>Every plan stores the text of the topology and its non-sensitive variables. A value derived only from those
+     * cannot be kept secret, so the call is rejected. In a Terraform file the call is accepted and only hides the
+     * value, because the user cannot edit a published module.
      */
     private Value sensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);

@@ -121,8 +121,9 @@ public record ProviderObject(
     }
 
     /**
-     * Returns what tells an object from its predecessors, whose ID a provider may use again. It lasts as long as the object. An
-     * imported object has none.
+     * Returns the token that identifies an object's creation, or empty for an imported object. A provider may give a
+     * new object the ID of its predecessor, so the ID cannot distinguish the two. The token stays the same for the
+     * object's lifetime.
      */
     public static Optional<String> creationOf(Entries outputs) {
         return StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored

@@ -163,7 +163,10 @@ public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
                 Map.of("value", value, "type", typeOf(value, before.get("type")), "sensitive", Values.bool(sensitive)));
     }
 
-    /** skep has one type for lists and tuples, and one for maps and objects, so the earlier type decides where it still fits. */
+    /**
+     * Returns the Terraform type of a value. skep does not distinguish lists from tuples, or maps from objects. So the
+     * {@code earlier} type is kept wherever the value still fits it.
+     */
     private static Value typeOf(Value value, Value earlier) {
         String shape = ValueSchema.part(earlier, "0") instanceof Value.Text(String name) ? name : "";
         Value inner = ValueSchema.part(earlier, "1");

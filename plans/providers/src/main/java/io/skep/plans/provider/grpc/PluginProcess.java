@@ -26,9 +26,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A provider's process. A shell beside it watches a pipe from skep, and kills it when skep ends in any way. */
+/**
+ * A provider's process. A wrapper shell watches a pipe from skep, and kills the provider when skep ends for any reason.
+ */
 final class PluginProcess {
-    /** Ctrl-C goes to the whole process group, and a provider must finish its calls. */
+    /**
+     * Starts the provider with SIGINT ignored, because Ctrl-C goes to the whole process group and a provider must
+     * finish its calls.
+     */
     private static final String WRAPPER = """
             trap '' INT
             exec 3<&0

@@ -254,8 +254,9 @@ final class BlockInstances {
     }
 
     /**
-     * With {@code for_each = host.web}, each instance would depend on all of those hosts, and could not follow its own through a
-     * replacement. So one that takes outputs from hosts depends on these hosts only.
+     * Narrows an instance's host dependencies to the hosts whose outputs it uses, if it uses any. With
+     * {@code for_each = host.web}, each instance would otherwise depend on all of those hosts, and could not follow the
+     * replacement of just its own host.
      */
     private static void keepNamedHosts(SortedSet<Address> dependencies, DecodedBody body) {
         Set<Address> named = OpaqueValues.origins(List.of(body.values())).stream()
@@ -268,8 +269,9 @@ final class BlockInstances {
     }
 
     /**
-     * With {@code count = length(module.node)}, each host would depend on the VMs of all instances of the module, so every
-     * VM would wait for every drain. So a host that names resources in modules keeps only these of its repetition's.
+     * Narrows the dependencies that {@code count} or {@code for_each} gives a host. If the host refers to providers'
+     * resources in modules, it drops the other such resources. With {@code count = length(module.node)}, each host
+     * would otherwise depend on the VMs of all instances of the module, so every VM would wait for every drain.
      */
     private void keepNamedInModules(SortedSet<Address> ofRepetition, DecodedBody body) {
         Predicate<Address> isInModule = address -> !address.module().equals(location.path())

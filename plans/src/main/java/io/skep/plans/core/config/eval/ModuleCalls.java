@@ -151,7 +151,10 @@ final class ModuleCalls {
         return declared;
     }
 
-    /** Stands for the blocks of a module that has no instances and does not parse. Any of them may be protected. */
+    /**
+     * Returns a placeholder for the blocks of a module that has no instances and does not parse. Any of those blocks
+     * may set {@code prevent_destroy}, so the placeholder's protection is unknown.
+     */
     private DeclaredBlock unreadable(String directory) {
         return new DeclaredBlock(
                 address, new UnloadedType(address.kind()), Value.NOTHING, OpaqueValues.UNKNOWN, false, directory);
@@ -198,8 +201,8 @@ final class ModuleCalls {
     }
 
     /**
-     * Returns the instance with a key, or all if there is no key, by the steps that select them: the key, or none if the
-     * module is not repeated.
+     * Returns the instance with the given key, or all instances if no key is given. In the result, each instance is
+     * listed under the steps that select it in a reference: its key, or an empty list if the module is not repeated.
      */
     Map<List<String>, ModuleEvaluation> instances(Optional<String> key) {
         Map<List<String>, ModuleEvaluation> selected = new LinkedHashMap<>();

@@ -40,7 +40,10 @@ public final class Function {
         return new Function(name);
     }
 
-    /** Creates a function that checks the types of its arguments itself. If it is variadic, its last parameter is. */
+    /**
+     * Creates a function that checks the types of its arguments itself. If {@code variadic} is true, the last parameter
+     * can be repeated.
+     */
     public static Function external(
             String name,
             List<String> parameters,
