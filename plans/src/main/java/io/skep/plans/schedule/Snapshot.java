@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param series tells this volume's snapshots from those of an earlier volume of its name; empty if skep 0.3.0 created the volume
  * @param atRest whether the backup's command was skipped, because nothing used the volume
- * @param manual whether skep asked for it, by {@code skep volume backup} or before removing the volume
+ * @param manual whether skep started it outside the schedule, by {@code skep volume backup} or before removing the volume
  * @param offset that of the host's time zone, in which restic counts days and weeks
  */
 public record Snapshot(

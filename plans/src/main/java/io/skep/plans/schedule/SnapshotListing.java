@@ -93,8 +93,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
         List<Other> others = new ArrayList<>();
         for (Entry entry : entries) {
             Snapshot snapshot = entry.snapshot().inWholeSeconds();
-            boolean isOfThisTopology =
-                    entry.topology().equals(owner.topology()) || ownOrigins.contains(entry.origin());
+            boolean isOfThisTopology = entry.topology().equals(owner.topology()) || ownOrigins.contains(entry.origin());
             if (entry.volume().equals(volume) && isOfThisTopology) {
                 own.add(snapshot);
             } else if (snapshot.isGood() && !entry.volume().isEmpty()) {

@@ -41,7 +41,7 @@ record PortHolder(Address host, String port, String user, Optional<String> progr
         return program.isPresent()
                 && Stream.of(UNIT, Kinds.PACKAGE)
                         .flatMap(kind -> changedSettings(context, kind))
-                        .filter(context.dependencies(service)::contains)
+                        .filter(other -> context.dependencies(service).contains(other))
                         .anyMatch(setting -> stopsProgram(setting, context));
     }
 

@@ -116,8 +116,10 @@ final class NodeRefresher {
         boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
         boolean unlockable = locked && manager.membership().cluster().isAutolocked();
-        // desired() is what the topology says now. spec() is what the last apply stored, if it stored anything. The lock
-        // is reported as an error only if neither manages autolock, so a plan that removes the setting can still unlock.
+        // desired() is what the topology says now. spec() is what the last apply stored, if it stored anything. The
+        // lock
+        // is reported as an error only if neither manages autolock, so a plan that removes the setting can still
+        // unlock.
         boolean autolockUnmanaged = target.desired()
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();

@@ -44,7 +44,10 @@ final class ExampleProject implements AutoCloseable {
     private final Path directory;
     private final FakePace clock = new FakePace();
     private final SimulatedWorld fleet;
-    private final Map<String, String> environment = new HashMap<>();
+
+    /** One step at a time, so that hosts get the same addresses and tasks in every run. */
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("SKEP_CLI_ARGS_apply", "-parallelism=1", "SKEP_CLI_ARGS_destroy", "-parallelism=1"));
 
     ExampleProject(Path parent) throws IOException {
         directory = Files.createDirectory(

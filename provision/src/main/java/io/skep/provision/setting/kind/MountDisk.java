@@ -44,7 +44,8 @@ record MountDisk(SettingFacts facts, String device) {
             if (!unchanged) {
                 // The new value of device may name a clone of the recorded disk. A clone has the same UUID, so only
                 // its path distinguishes it from the mounted disk. The fact "source" is the mounted disk's path.
-                Optional<String> mountedPath = recorded.isPresent() ? change.facts().first("source", point) : Optional.empty();
+                Optional<String> mountedPath =
+                        recorded.isPresent() ? change.facts().first("source", point) : Optional.empty();
                 named.requireUnique(change, mountedPath);
             }
             return named;
@@ -55,8 +56,9 @@ record MountDisk(SettingFacts facts, String device) {
             return recordedDisk;
         } else if (unchanged && named.hasKernelName() && named.path().isPresent()) {
             // The recorded disk is gone, and an unrelated disk may have inherited a name such as /dev/sdb at boot.
-            change.refuse("the disk that skep mounted at " + point + ", " + recordedDisk.device() + ", is not attached, and "
-                    + device + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
+            change.refuse("the disk that skep mounted at " + point + ", " + recordedDisk.device()
+                    + ", is not attached, and " + device
+                    + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
         } else if (named.path().isPresent()) {
             // The user has changed device, or a stable name such as a label now belongs to another disk.
             change.warn(

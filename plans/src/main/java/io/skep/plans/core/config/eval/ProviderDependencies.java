@@ -9,6 +9,7 @@ import io.skep.plans.resource.Kinds;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,8 +33,8 @@ final class ProviderDependencies {
             return declared;
         }
         Topology topology = OwnHostDependencies.narrow(declared, explicitDependencies);
-        TreeMap<Address, Resource> resources = withIndirectDependencies(topology);
-        TreeMap<Address, Lifecycle> lifecycles = withInheritedCreateBeforeDestroy(topology, resources.values());
+        SortedMap<Address, Resource> resources = withIndirectDependencies(topology);
+        SortedMap<Address, Lifecycle> lifecycles = withInheritedCreateBeforeDestroy(topology, resources.values());
         return topology.with(resources).with(topology.directives().withLifecycles(lifecycles));
     }
 
@@ -41,8 +42,8 @@ final class ProviderDependencies {
      * Provider configurations and data sources usually have no steps that could be ordered. So a resource that depends
      * on one also gets its dependencies.
      */
-    private static TreeMap<Address, Resource> withIndirectDependencies(Topology topology) {
-        TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
+    private static SortedMap<Address, Resource> withIndirectDependencies(Topology topology) {
+        SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
         resources.replaceAll((address, resource) -> new Resource(
                 address,
                 resource.spec(),
@@ -55,10 +56,10 @@ final class ProviderDependencies {
      * Passes {@code create_before_destroy} on to a resource's dependencies. The old object needs its dependencies until
      * it is destroyed, and the new object needs its own before that.
      */
-    private static TreeMap<Address, Lifecycle> withInheritedCreateBeforeDestroy(
+    private static SortedMap<Address, Lifecycle> withInheritedCreateBeforeDestroy(
             Topology topology, Collection<Resource> resources) {
         Directives directives = topology.directives();
-        TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
+        SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
         for (Resource resource : resources) {
             Address address = resource.address();
             if (!Kinds.isProviderResource(address.kind())
