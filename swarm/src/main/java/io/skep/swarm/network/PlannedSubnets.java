@@ -32,6 +32,8 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
             return Optional.empty();
         }
         List<AddressPool> pools = AddressPool.of(spec);
+        // A network that the plan keeps also keeps the subnets that the swarm allocated for it. A replacement gets new
+        // ones.
         boolean retained = !(context.change(network) instanceof Change.Replace);
         boolean explicit = !pools.isEmpty();
         if (!explicit && retained && context.observed(network) instanceof Observed.Present(Entries values, Entries _)) {

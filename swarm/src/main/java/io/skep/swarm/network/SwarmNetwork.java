@@ -60,8 +60,12 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
     }
 
     /**
-     * Two kinds of network are read from the list. From API 1.52, inspecting one that the leader has not allocated says
-     * that it does not exist. Inspecting a node-local one shows this node's instance, which comes and goes with its tasks.
+     * Returns the network with this ID, or empty if the engine has none.
+     *
+     * <p>Inspecting a network gives a misleading answer in two cases, so the network is then read from the list of all
+     * networks. From API 1.52, the engine reports a network as missing until the leader has allocated it. For a network
+     * with one of the {@link #NODE_LOCAL_DRIVERS}, the engine shows this node's own instance, which exists only while
+     * the node runs a task on it.
      */
     static Optional<SwarmNetwork> find(EngineReader engine, String id) throws RemoteException, InterruptedException {
         Optional<SwarmNetwork> inspected = engine.find(ApiPath.to("/networks", id))
@@ -137,7 +141,7 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
         return json.path("Ingress").asBoolean(false);
     }
 
-    /** Returns whether the swarm has allocated the network's addresses. It gets its driver then. */
+    /** Returns whether the swarm has allocated the network's addresses. Until then, the network reports no driver. */
     boolean isAllocated() {
         return !json.path("Driver").asString("").isEmpty();
     }
@@ -147,7 +151,7 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
         return json.at("/ConfigFrom/Network").asString("");
     }
 
-    /** The engine allows no labels on a network with {@code config_from}. */
+    /** Returns whether the network lacks ownership labels because the engine allows none with {@code config_from}. */
     boolean cannotBeLabeled() {
         return !configFrom().isEmpty() && OwnerLabels.hasNoOwner(labels());
     }

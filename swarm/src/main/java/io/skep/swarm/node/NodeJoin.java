@@ -81,6 +81,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
     private List<Step> joinAndDemoteSteps() {
         List<Step> steps = new ArrayList<>(joinSteps());
         if (!NodeUpdate.isDemotedBeforeEngineChange(address, context)) {
+            // The demotion goes between JoinNode and ApplyNodeSettings.
             steps.add(1, new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
         return steps;
@@ -97,7 +98,10 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
                 && !(context.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
-    /** Returns whether the host is already a node that this run or an earlier one drains for an engine change. */
+    /**
+     * Returns whether the join must end with {@code CheckUpgraded}. This applies only to a host that an interrupted run
+     * has already joined. Such a node is checked if this plan drains it for an engine change, or if an earlier run did.
+     */
     private boolean needsUpgradeCheck() {
         return resumedOutputs()
                 .filter(outputs -> EngineOutage.isPlanned(context, address)
@@ -135,11 +139,11 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         // An interrupted run may have left the address renewal unfinished, so repeat it. It does nothing if no address
         // is stale.
         boolean interrupted = context.isPending(address) && context.observed(address) instanceof Observed.Present;
-        return interrupted
-                        || (StaleAddress.planned(context).isPresent()
-                                && firstToJoin().equals(Optional.of(address)))
-                ? List.of(new RenewAddresses(address))
-                : List.of();
+        return interrupted || joinsFirstAfterManagerMoved() ? List.of(new RenewAddresses(address)) : List.of();
+    }
+
+    private boolean joinsFirstAfterManagerMoved() {
+        return StaleAddress.planned(context).isPresent() && firstToJoin().equals(Optional.of(address));
     }
 
     /** Returns the first node that the plan joins. Managers join before workers. */

@@ -69,6 +69,8 @@ final class NodeRefresher {
             return new Observed.Absent();
         }
         LocalView localView = readLocalView(context, node);
+        // A node whose ID is in the state is first read through the remembered manager, which saves a search among the
+        // managers.
         Optional<String> storedId = NodeOutputs.of(target.outputs()).nodeId();
         Optional<Managers.SearchResult.Reached> remembered =
                 storedId.isPresent() ? Managers.firstChoice(context) : Optional.empty();
@@ -88,6 +90,7 @@ final class NodeRefresher {
                                     Managers.remember(context, reached), context, target, storedId.get(), localView)
                             : discover(context, reached, target, localView);
                 case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
+                // A host with no engine and no stored node ID cannot be a node, even if no manager can confirm that.
                 case Managers.SearchResult.Unavailable unavailable ->
                     storedId.isEmpty() && localView instanceof LocalView.NoEngine
                             ? new Observed.Absent()
@@ -98,6 +101,7 @@ final class NodeRefresher {
         }
     }
 
+    /** Refreshes a node whose ID is in the state, by comparing the managers' entry with the host's own view. */
     private static Observed refreshStored(
             Managers.SearchResult.Reached manager,
             ReadContext context,
@@ -112,14 +116,14 @@ final class NodeRefresher {
         if (isRestoredElsewhere(context, target.address(), id, localView)) {
             return new Observed.Absent();
         }
-        // The managers may still list it as ready for a few seconds after its engine restarted.
+        // Only the host can say that it is locked. The managers may list the node as ready for a few seconds after its
+        // engine restarted.
         boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
         boolean unlockable = locked && manager.membership().cluster().isAutolocked();
-        // desired() is what the topology says now. spec() is what the last apply stored, if it stored anything. The
-        // lock
-        // is reported as an error only if neither manages autolock, so a plan that removes the setting can still
-        // unlock.
+        // desired() is what the topology says now, and spec() is what the last apply stored, if anything. A locked node
+        // is an error only if neither spec manages autolock. So a plan that removes the autolock setting can still
+        // unlock the node.
         boolean autolockUnmanaged = target.desired()
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();
@@ -162,7 +166,7 @@ final class NodeRefresher {
         // acts as a manager, because the host is no manager of this swarm.
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", NodeSpec.WORKER);
-        Entries values = NodeDocument.observedValues(new NodeView(entry), false, false, target);
+        Entries values = NodeDocument.observedValues(new NodeView(entry), /* joined= */ false, /* locked= */ false, target);
         boolean managesSecondSwarm = membership.isManager() && !membership.isLeaderless();
         return new Observed.Present(
                 managesSecondSwarm ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true)) : values,
@@ -209,9 +213,11 @@ final class NodeRefresher {
             throws RemoteException, InterruptedException {
         return switch (localView) {
             case LocalView.NoEngine() -> {
+                // The node is in the state without an ID if a run was interrupted during its join. The managers may
+                // still have an entry from that join. It is reported as a leftover, so that a destroy removes it.
                 boolean joinStarted = target.stored().isPresent();
                 boolean hasLeftovers = joinStarted
-                        && !RemoveBrokenJoin.findOrphans(reached.engine(), context, target.address(), "")
+                        && !RemoveBrokenJoin.findOrphans(reached.engine(), context, target.address(), /* currentNodeId= */ "")
                                 .isEmpty();
                 yield hasLeftovers ? new Observed.Absent("its entry among the nodes") : new Observed.Absent();
             }
@@ -222,9 +228,9 @@ final class NodeRefresher {
                         && target.stored().isPresent()) {
                     yield observeFormerMember(target, membership);
                 }
-                // A restore under another host name moves the node's ID to former_node_id. If this host still reports
-                // that ID and is not a former member, then both names in the topology refer to the same machine. The
-                // membership belongs to the name that was restored, so this node is absent.
+                // Suppose that a backup of host A was restored on host B. The state then gives A's node ID to B, and
+                // keeps it for A only as former_node_id. If A still reports that ID and is not a former member, then A
+                // and B are two names for one machine. The membership belongs to B, so A's node is absent.
                 boolean hasFormerId =
                         NodeOutputs.of(target.outputs()).formerNodeId().equals(Optional.of(membership.nodeId()));
                 if (former.isPresent() || hasFormerId || membership.isInactive() || membership.isJoinIncomplete()) {
@@ -268,10 +274,11 @@ final class NodeRefresher {
 
     private static Observed observeMember(NodeView entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
-                withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView),
+                withStaleAddress(NodeDocument.observedValues(entry, /* joined= */ true, /* locked= */ false, target), entry, localView),
                 NodeDocument.outputs(entry));
     }
 
+    /** Returns whether the host may still be the node with this ID. */
     private static boolean isSameNode(LocalView localView, String id, NodeView entry) {
         return switch (localView) {
             case LocalView.NoEngine() -> false;

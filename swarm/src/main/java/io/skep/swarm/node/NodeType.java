@@ -86,7 +86,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                             "An address that the node still advertises but no longer has."),
                     optional(
                             NodeDocument.OTHER_LABELS,
-                            new Type.ListOf(new Type.Text(), false),
+                            new Type.ListOf(new Type.Text(), /* ordered= */ false),
                             "Labels on the node that the topology does not set."))
             .withAttributes(NodeSpec.SCHEMA.attributes());
 
@@ -132,8 +132,8 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     }
 
     /**
-     * Creates the type for plans that may abandon the swarm. Such a plan deletes the machine of every node, so no node
-     * is drained or leaves first.
+     * Creates the type for plans that may abandon the swarm. A plan abandons the swarm if it deletes the machine of
+     * every node. No node is then drained, and none leaves the swarm first.
      */
     public NodeType(OutageSteps outageSteps, SwarmTeardown teardown) {
         this.outageSteps = outageSteps;
@@ -151,6 +151,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.engine(), Cluster.ADDRESS));
         Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
         if (NodeSpec.of(body).exclusive().is(true)) {
+            // Desiring no other labels turns every label that the topology does not set into a difference.
             spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
         return new Resource(host.node(), spec, dependencies, location);
@@ -219,14 +220,16 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                 .toList();
     }
 
+    /** Returns whether a difference would remove {@link NodeDocument#HOST_LABEL}, which a node keeps once it has it. */
     private static boolean removesHostLabel(Difference difference) {
         return difference.after() instanceof Value.Nothing
                 && difference.path().equals("labels[\"" + NodeDocument.HOST_LABEL + "\"]");
     }
 
     /**
-     * Returns the difference that forces an update of the node when its engine has an {@link EngineOutage}. With
-     * autolock enabled, so does any change that may restart a manager's engine, because that locks the manager.
+     * Returns a difference that forces an update of the node, so that the plan includes the node's steps around a
+     * change of its host or engine. There are two cases. Either the change causes an {@link EngineOutage}, or it may
+     * restart the engine of a manager whose autolock setting the topology manages. Such a restart locks the manager.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
@@ -240,12 +243,13 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                 dependency.address().kind(),
                 Values.text(address),
                 Values.text(address + ", " + outage.orElse("changed")),
-                false));
+                /* forcesReplacement= */ false));
     }
 
     /**
-     * Returns false for an update of the swarm's settings. An existing swarm accepts nodes regardless of its settings,
-     * and that update waits for the managers' engines, which may in turn wait for a node.
+     * Makes a node wait for every dependency's change except an update of the swarm's settings. An existing swarm
+     * accepts nodes whatever its settings are. Waiting could also form a cycle: the swarm's update waits for the
+     * managers' engines, and an engine may wait for a node.
      */
     @Override
     public boolean waitsFor(Change dependency) {
@@ -257,7 +261,9 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         return new NodeUpdate(change, context).stepsBefore(dependency, outageSteps);
     }
 
-    /** Apart from its images, a node depends only on its host, its engine and the swarm. */
+    /**
+     * Replaces the node whenever its host, its engine or the swarm is replaced. A node survives a change of its images.
+     */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return dependency.is(NodeImagesType.KIND) ? Coupling.SURVIVES : Coupling.REPLACED;
@@ -278,6 +284,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         if (teardown.abandonsSwarm(context)) {
             return List.of();
         }
+        // A node that is absent but has leftovers never finished joining. Only its entry in the node list remains.
         return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                 ? List.of(new RemoveBrokenJoin(delete.address()))
                 : removalSteps(delete.address(), delete.before(), context);

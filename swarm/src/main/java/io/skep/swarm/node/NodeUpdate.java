@@ -102,8 +102,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     /**
-     * Returns whether this dependency's change starts an outage. If both the host and the engine change, the host comes
-     * first.
+     * Returns whether this dependency's change starts an outage. If the changes of both the host and the engine cause
+     * one, only the host's change counts, because it comes first. The node is then drained only once.
      */
     private boolean startsOutage(Change dependency) {
         return EngineOutage.describe(dependency).isPresent()
@@ -153,8 +153,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     /**
-     * Returns whether an unfinished change may have stopped at a hook. The node is then checked again, which also makes
-     * the other nodes wait for it.
+     * Returns whether an interrupted run may have stopped before the node's {@code after_return} hooks had finished.
+     * The update then repeats the node's check and those hooks. The check also makes the other nodes wait for this one.
      */
     private boolean mayOweReturnHooks() {
         return context.isPending(change.address())
@@ -167,8 +167,11 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     /**
-     * Returns whether the node must be checked: its engine has an outage, or an earlier run drained it for one and did
-     * not reach the check. If the node could not be refreshed, any unfinished change counts.
+     * Returns whether the update must end with {@link CheckUpgraded}. It must if this plan causes an outage of the
+     * node's engine, or if an earlier run drained the node and stopped before the check.
+     *
+     * <p>Such a run leaves a {@link PreDrainSnapshot} in the node's outputs. If the node could not be refreshed, any
+     * unfinished change of the node is assumed to be such a run.
      */
     private boolean needsUpgradeCheck() {
         Address address = change.address();
@@ -179,8 +182,9 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     /**
-     * Returns whether the node's steps must check the engine. They must if the driver reboots the host, in this run or
-     * an unfinished one. An engine that the plan restarts is checked by the engine's own steps.
+     * Returns whether the node's steps must also check the engine. If the plan restarts the engine itself, the engine's
+     * own steps check it. No such steps exist if the driver reboots the host, or if the outage belongs to an
+     * interrupted run.
      */
     private boolean needsEngineCheck() {
         Address address = change.address();

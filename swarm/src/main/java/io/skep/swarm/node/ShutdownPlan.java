@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Plans the shutdown of nodes' hosts: decides whether it is safe, and provides the steps that run before and after it.
+ * Plans the swarm's part of stopping or rebooting hosts on the user's command. Decides whether the shutdown is safe,
+ * and provides the steps that run before and after it.
  *
  * @param drain the swarm's nodes and the effects of draining the selected ones
  * @param nodesToDrain the nodes that must be drained first

@@ -72,6 +72,10 @@ public final class SwarmPreflight {
         return diagnostics;
     }
 
+    /**
+     * Reports configured addresses that a joining host cannot resolve, or that two hosts would both advertise. Only
+     * hosts that exist and that the plan leaves unchanged can be checked in advance.
+     */
     private List<Diagnostic> checkJoinAddresses() throws InterruptedException {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, Address> advertised = new HashMap<>();
@@ -132,8 +136,11 @@ public final class SwarmPreflight {
     }
 
     /**
-     * Returns an error if no manager can be expected to respond. A plan that changes a host or an engine may itself
-     * bring the managers back, and an election ends on its own.
+     * Returns an error if no manager responds and none can be expected to respond during the apply.
+     *
+     * <p>There is no error if every manager's host is gone, or is stopped and about to be destroyed. There is also none
+     * if the managers may come back: the plan unlocks one, an election is still under way, or the plan creates or
+     * updates a host or an engine.
      */
     private List<Diagnostic> checkUnavailableManagers(Managers.SearchResult.Unavailable unavailable) {
         List<Address> managers =
@@ -167,7 +174,7 @@ public final class SwarmPreflight {
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
         List<String> unmanaged = new ArrayList<>(LeaveSwarm.unmanagedServices(context, manager));
-        // The Docker provider removes these first.
+        // A docker_service of the Docker provider is no obstacle if this plan destroys it, because that happens first.
         unmanaged.removeIf(name -> changes.values().stream()
                 .anyMatch(change -> change instanceof Change.Delete delete
                         && delete.address().is("docker_service")
@@ -180,6 +187,10 @@ public final class SwarmPreflight {
                         .withHint("Remove them first with `docker service rm`."));
     }
 
+    /**
+     * Reports the tasks that a drain would stop and that Swarm would not replace. That is an error for a node that
+     * stays, and only a warning for a node that the plan removes. Services that the plan removes are skipped.
+     */
     private List<Diagnostic> checkLostTasks(EngineReader manager, Collection<Address> drained)
             throws RemoteException, InterruptedException {
         // The only node of a swarm is never drained.

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The steps of one node in a plan, in order. */
+/**
+ * The steps of one swarm node in a plan, in order. The rules that order outages use it to find where a node leaves and
+ * returns to service. Note that the type {@code Node} is a step in the plan's graph, not a swarm node.
+ */
 record NodeSteps(List<Node> all) {
 
     static NodeSteps of(StepGraph graph, Address node) {

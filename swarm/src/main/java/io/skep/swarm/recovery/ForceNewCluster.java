@@ -67,8 +67,8 @@ public record ForceNewCluster(
             engine.post(ApiPath.to("/swarm/init"), ForcedCluster.initRequest(context, host, spec, nodeSpec));
         } else {
             requireNoOtherManagers(engine, before);
-            // The backup of an only manager starts with a leader, and with the address of the host that it was taken
-            // on.
+            // A swarm that was restored from the backup of its only manager has a leader at once. But that manager
+            // still advertises the address of the host on which the backup was taken.
             ForcedCluster.readvertise(context, host, spec, nodeSpec);
         }
         Membership after = ForcedCluster.awaitLeader(context, host);
@@ -77,7 +77,7 @@ public record ForceNewCluster(
             throw new RemoteException(
                     host.label() + " manages a different swarm (" + after.clusterId() + ") than the one in the state ("
                             + conflictingClusterId.get() + ")",
-                    false);
+                    /* retryable= */ false);
         }
         return Cluster.outputs(after, host);
     }
@@ -108,7 +108,7 @@ public record ForceNewCluster(
                     host.label() + " has the node ID " + before.nodeId() + ", but skep expected "
                             + (nodeId.isEmpty() ? "a node that is in the state" : nodeId)
                             + ". It may belong to a different swarm, so it was not changed",
-                    false);
+                    /* retryable= */ false);
         }
     }
 
@@ -124,7 +124,7 @@ public record ForceNewCluster(
                 host.label() + " is autolocked and cannot be made the only manager, because its engine"
                         + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager"
                         + " back online and run `docker swarm unlock` on it",
-                false);
+                /* retryable= */ false);
     }
 
     /**
@@ -138,7 +138,7 @@ public record ForceNewCluster(
             throw new RemoteException(
                     "The swarm now has a leader and managers other than " + host.label()
                             + ", so there is nothing to recover. Nothing was changed",
-                    false);
+                    /* retryable= */ false);
         }
     }
 }

@@ -68,7 +68,7 @@ public record PackRaft(
                     "Cannot stop the engine on " + address.label()
                             + " because the swarm would lose its quorum: only " + reachableOthers + " of " + managers
                             + " managers would remain reachable",
-                    false);
+                    /* retryable= */ false);
         }
     }
 }

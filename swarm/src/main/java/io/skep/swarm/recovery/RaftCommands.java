@@ -27,6 +27,7 @@ public final class RaftCommands {
     private static final String REQUIRE_SYSTEMD =
             "command -v systemctl > /dev/null || { echo 'this needs systemd, which can stop the engine with its socket' >&2; exit 1; }\n";
 
+    /** The script of {@link #pack}. {@code $1} is the engine's data root, and {@code $2} is the archive to write. */
     @RequiresEffect(Effect.RestartsEngine.class)
     private static final String PACK_SCRIPT = REQUIRE_SYSTEMD + """
             umask 077
@@ -41,6 +42,11 @@ public final class RaftCommands {
 
     private static final int MAX_OUTPUT_LENGTH = 200;
 
+    /**
+     * The script of {@link #unpack}. {@code $1} is the engine's data root, {@code $2} the archive, {@code $3} its
+     * checksum, and {@code $4} the path that the previous directory moves to. A marker file that is named after the
+     * checksum keeps a second run from replacing the directory again.
+     */
     @RequiresEffect(Effect.RestartsEngine.class)
     private static final String UNPACK_SCRIPT = REQUIRE_SYSTEMD + """
             hold() {
@@ -106,8 +112,12 @@ public final class RaftCommands {
     }
 
     /**
-     * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the engine. The engine would run the tasks of the manager that was backed up at once, so its
-     * {@code containers} directory is mounted read-only until {@link #allowContainers} or a reboot. Existing containers stay writable.
+     * Returns a command that stops the engine, replaces the {@code swarm} directory with the uploaded archive and
+     * restarts the engine.
+     *
+     * <p>The restored engine takes over the identity of the manager that was backed up, and would start that manager's
+     * tasks at once. To prevent this, the command mounts the engine's {@code containers} directory read-only. The mount
+     * lasts until {@link #allowContainers} or a reboot. Existing containers stay writable.
      */
     @RequiresEffect(Effect.RestartsEngine.class)
     static Command unpack(String dataRoot, String sha256, String timestamp) {
@@ -169,7 +179,7 @@ public final class RaftCommands {
             String summary = text.isEmpty()
                     ? "no output (exit code " + result.exitCode() + ")"
                     : text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH));
-            throw new RemoteException(message + summary, false);
+            throw new RemoteException(message + summary, /* retryable= */ false);
         }
     }
 }

@@ -43,7 +43,7 @@ public record RemoveLostNodes(
                 : "Remove the other managers from the node list";
     }
 
-    /** The nodes are known only once the swarm has a leader, so the subject is the swarm. */
+    /** Declares the effect on the swarm as a whole, because the lost nodes can be listed only once it has a leader. */
     @Override
     public List<Effect> effects(PlanContext context) {
         return List.of(new Effect.EndsMembership(address));

@@ -16,8 +16,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Gives a restored node the labels and availability of its own host in place of those in the backup, and then lets the
- * engine create containers again. Until then, a task that is pinned to the host that was backed up cannot start here.
+ * Gives a restored node the labels and availability that the topology sets for its host, and then lets the engine
+ * create containers again.
+ *
+ * <p>If a backup of host A is restored on host B, then B starts with A's labels. A task that is pinned to A by a label
+ * would start on B. {@link RaftCommands#unpack} therefore blocks new containers until this step has replaced the
+ * labels.
  *
  * @param address the node of the host on which the swarm was restored
  * @param spec that node's spec in the topology

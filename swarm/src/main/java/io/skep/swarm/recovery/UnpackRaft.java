@@ -16,7 +16,8 @@ import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 
 /**
- * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. The previous directory is kept next to it. Fails if the host is in another swarm.
+ * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. The previous {@code swarm}
+ * directory is kept under another name. Fails if the host is in another swarm.
  *
  * @param address the address of the swarm
  * @param host the host to which the archive was uploaded
@@ -44,6 +45,8 @@ public record UnpackRaft(
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = engine.info().dataRoot();
         Connection connection = context.connect(host);
+        // The marker means that an earlier attempt has already extracted this archive, so the host is not checked
+        // again.
         if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()) {
             RestoreTarget.requireRestorable(context, host, Cluster.id(context));
         }

@@ -45,7 +45,10 @@ public final class ContentInUse implements PlanCheck {
         return diagnostics;
     }
 
-    /** Returns none if the swarm ends, and its services with it. */
+    /**
+     * Returns the swarm's services that skep does not manage. Returns none if the plan removes every node, because
+     * those services then end with the swarm.
+     */
     private static List<SwarmService> unmanagedServices(PlanContext context) {
         if (context.addresses(Kinds.NODE).stream().allMatch(node -> context.change(node) instanceof Change.Delete)) {
             return List.of();
@@ -89,6 +92,7 @@ public final class ContentInUse implements PlanCheck {
                         + " updates it too."));
     }
 
+    /** Returns an error for each service that the plan leaves unchanged while it removes a secret or config of it. */
     private static List<Diagnostic> servicesLeftOut(PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {

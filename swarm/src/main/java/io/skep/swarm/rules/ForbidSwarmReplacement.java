@@ -23,6 +23,7 @@ public final class ForbidSwarmReplacement implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
+        // The old swarm does not respond and the plan initializes a new one. This is allowed, with a warning.
         if (context.change(Cluster.ADDRESS) instanceof Change.Create create
                 && !create.resumed()
                 && context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable) {
@@ -36,6 +37,7 @@ public final class ForbidSwarmReplacement implements PlanCheck {
             return findRejoiningOnlyManager(context).map(ForbidSwarmReplacement::cannotRejoinError).stream()
                     .toList();
         }
+        // NEEDS means that the swarm is replaced because one of its dependencies is.
         if (replace.cause() == Change.Cause.NEEDS) {
             return List.of(Diagnostic.error(
                             "Replacing the only manager would destroy the swarm",

@@ -44,7 +44,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> managers = removalSteps(graph, LegacyRole.MANAGER);
         List<Node> agents = removalSteps(graph, LegacyRole.AGENT);
-        managers.forEach(manager -> agents.forEach(agent -> graph.prefer(agent, manager)));
+        managers.forEach(manager -> agents.forEach(agent -> graph.prefer(/* later= */ agent, /* earlier= */ manager)));
         List<Node> removals = new ArrayList<>(managers);
         removals.addAll(agents);
         for (Node removal : removals) {

@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Finds the steps by which nodes join and leave, for the rules that order other steps around them. */
+/**
+ * Finds the steps by which swarm nodes join and leave, for the rules that order other steps around them. Note that the
+ * type {@code Node} is a step in the plan's graph. A swarm node is identified by its {@code Address}.
+ */
 final class Ordering {
 
     private Ordering() {}

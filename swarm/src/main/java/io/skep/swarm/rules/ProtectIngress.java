@@ -62,9 +62,9 @@ public final class ProtectIngress implements OrderRule {
                 if (node.step() instanceof CreateService create
                         && publishesThroughIngress(create.spec())
                         && change.step() instanceof CreateNetwork) {
-                    graph.prefer(node, change);
+                    graph.prefer(/* later= */ node, /* earlier= */ change);
                 } else if (node.step() instanceof RemoveService) {
-                    graph.prefer(change, node);
+                    graph.prefer(/* later= */ change, /* earlier= */ node);
                 }
             }
         }

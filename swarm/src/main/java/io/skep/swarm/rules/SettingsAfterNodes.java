@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Updates the swarm's settings only after unavailable nodes have returned. A root CA rotation waits for every node, and
- * a locked manager needs the previous unlock key. New nodes join after the update, except for managers that the quorum
- * needs earlier.
+ * Updates the swarm's settings only after the nodes that the plan restarts or unlocks are back in service. Two updates
+ * depend on this: a root CA rotation waits for every node, and a new unlock key would not open a manager that is still
+ * locked.
+ *
+ * <p>New nodes join after the update. The exception is a new manager that the quorum needs earlier.
  */
 public final class SettingsAfterNodes implements OrderRule {
 
@@ -43,10 +45,12 @@ public final class SettingsAfterNodes implements OrderRule {
                 .filter(node -> !returning.contains(node)
                         && graph.steps(node.host()).stream().anyMatch(step -> step.has(Effect.RestartsMachine.class)))
                 .forEach(node -> graph.prefer(update, graph.steps(node.host()).getLast()));
+        // If the update already waits for a new manager's first step, let that manager finish all its steps first.
         Set<Address> managers = Ordering.addedManagers(graph);
         Ordering.additions(graph, managers::contains).stream()
                 .filter(addition -> graph.comesAfter(update, addition.first()))
                 .forEach(addition -> graph.prefer(update, addition.last()));
+        // All other joins follow the update. preferAll skips a join that the update waits for.
         graph.preferAll(
                 Ordering.additions(graph, node -> !returning.contains(node)).stream()
                         .map(StepRange::first)

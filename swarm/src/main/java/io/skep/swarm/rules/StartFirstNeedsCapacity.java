@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
- * service's tasks. An unfinished update may have left more tasks than the service has replicas.
+ * service's tasks. The count includes surplus tasks: an unfinished update may have left more tasks than the service has
+ * replicas.
  */
 public final class StartFirstNeedsCapacity implements PlanCheck {
     @Override
@@ -51,7 +52,8 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         long surplus = unfinished
                 .flatMap(service -> survey.map(read -> read.surplusTasks().get(service.id())))
                 .orElse(0L);
-        // A paused update starts again. One that is running already has the task that it is waiting for.
+        // An update needs room for one more task if it replaces tasks or resumes a paused update. An update that is
+        // still running has already created its extra task.
         boolean startsUpdate = ServiceUpdate.replacesTasks(update)
                 || unfinished.filter(SwarmService::isUpdatePaused).isPresent();
         if (!startsUpdate && surplus == 0) {
@@ -61,7 +63,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         Placement placement = swarm.placementOf(spec);
         boolean reusesHostPort =
                 placement.claim().sharesPortWith(Placement.of(update.before()).claim());
-        // A new task can start beside an old one that holds other ports.
+        // If the update changes all host-mode ports, a new task can start beside an old one, so ports are no limit.
         TaskClaim claim = reusesHostPort
                 ? placement.claim()
                 : new TaskClaim(placement.claim().nanoCpus(), placement.claim().memoryBytes(), Set.of());

@@ -66,7 +66,7 @@ public final class SubnetCapacity implements PlanCheck {
             return PlannedSubnets.of(context, ingressNetwork.get())
                     .flatMap(subnets -> checkCapacity(context, ingressNetwork.get(), subnets, demand, nodes));
         }
-        return checkCapacity(context, Cluster.ADDRESS, new PlannedSubnets(false, List.of(), 0), demand, nodes)
+        return checkCapacity(context, Cluster.ADDRESS, new PlannedSubnets(/* explicit= */ false, List.of(), /* usableAddresses= */ 0), demand, nodes)
                 .map(
                         problem -> problem.withHint(
                                 "Define a network with ingress = true and a larger subnet, or publish ports with mode = \"host\"."))
@@ -75,7 +75,11 @@ public final class SubnetCapacity implements PlanCheck {
                         : problem);
     }
 
-    /** Checks a network, or with the address of the swarm, the ingress network that the swarm has created. */
+    /**
+     * Returns an error if a network's addresses would run out, or a warning if three quarters of them are needed.
+     *
+     * @param network the network, or the swarm's address for the ingress network that the swarm created by itself
+     */
     private static Optional<Diagnostic> checkCapacity(
             PlanContext context, Address network, PlannedSubnets subnets, AddressDemand demand, long loadBalancers) {
         MaybeKnown<Long> subnetSize = SwarmSpec.desired(context).subnetSize();
@@ -88,6 +92,7 @@ public final class SubnetCapacity implements PlanCheck {
         }
         long prefixLength = subnetSize.known().orElse(0L);
         long capacity = subnetKnown ? subnets.usableAddresses() : usableAddresses(prefixLength);
+        // The last address is the gateway's.
         long needed = demand.tasks() + demand.surge() + demand.virtualIps() + loadBalancers + 1;
         if (needed * 4 < capacity * 3) {
             return Optional.empty();
@@ -135,7 +140,7 @@ public final class SubnetCapacity implements PlanCheck {
         /** Returns the demand of a service in a swarm with the given number of nodes. */
         static AddressDemand of(Entries values, long nodeCount) {
             ServiceSpec spec = ServiceSpec.of(values);
-            // The demand is a lower bound, because exceeding a subnet refuses the plan.
+            // Where the count is uncertain, assume the lowest, because an overestimate could reject a valid plan.
             long tasks = spec.knownReplicas().orElse(1L);
             if (spec.mode().isGlobal()) {
                 tasks = spec.constraints().isEmpty() ? nodeCount : 0;

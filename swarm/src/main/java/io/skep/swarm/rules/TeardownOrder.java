@@ -86,7 +86,8 @@ public final class TeardownOrder implements OrderRule {
         List<Node> teardown = Stream.concat(Stream.of(Cluster.ADDRESS), context.addresses(Kinds.NODE).stream())
                 .flatMap(address -> graph.steps(address).stream().limit(1))
                 .toList();
-        // A network that the VMs themselves are on already comes after them, and stays there.
+        // Skip a provider's object that is already ordered after the teardown, such as a docker_network to which the
+        // hosts themselves are attached.
         graph.steps().stream()
                 .filter(node -> PROVIDER_TYPES.contains(node.step().address().kind())
                         && context.change(node.step().address()) instanceof Change.Delete
@@ -116,12 +117,19 @@ public final class TeardownOrder implements OrderRule {
         }
     }
 
+    /**
+     * Orders the step that records the swarm as abandoned. Whatever needs a working swarm runs before it. The steps of
+     * the nodes and of the objects follow it.
+     *
+     * @param objects the steps for which {@link #endsWithSwarm} is true
+     */
     private static void orderAbandonment(StepGraph graph, PlanContext context, Node abandon, List<Node> objects) {
         List<Node> nodes = context.addresses(Kinds.NODE).stream()
                 .flatMap(node -> graph.steps(node).stream())
                 .toList();
         graph.preferAll(nodes, abandon);
-        // A database role, for example, must be dropped while its service runs.
+        // Collect the steps that need a working swarm. For example, a provider can drop a database role only while the
+        // database's service runs.
         Stream<Node> dependents = Stream.concat(
                 Stream.concat(objects.stream(), nodes.stream()).flatMap(node -> graph.predecessors(node).stream()),
                 graph.steps().stream()
@@ -145,6 +153,10 @@ public final class TeardownOrder implements OrderRule {
         graph.preferAll(objects, abandon);
     }
 
+    /**
+     * Returns whether a step belongs to a swarm object that simply disappears with the machines, and so need not be
+     * removed while the swarm works.
+     */
     private static boolean endsWithSwarm(PlanContext context, Step step) {
         Address address = step.address();
         return context.change(address) instanceof Change.Forget

@@ -80,17 +80,19 @@ public enum ContentKind {
             return context.outputs(address);
         }
         Optional<SwarmContent> external = SwarmContent.named(manager, this, ObjectNames.dockerName(address));
-        // A name such as config.json looks like an address.
+        // An external name such as "config.json" was parsed as the address of a config named "json". So if the first
+        // lookup finds nothing, try the reference as a literal name.
         return (external.isPresent() ? external : SwarmContent.named(manager, this, reference))
                 .map(SwarmContent::outputs)
-                .orElseThrow(() -> new RemoteException("The swarm has no " + keyword + " for " + address, false)
+                .orElseThrow(() -> new RemoteException("The swarm has no " + keyword + " for " + address, /* retryable= */ false)
                         .advising(NextStep.manual("Check the name. If it is right, declare it in a " + keyword
                                 + " block, or create it with `docker " + keyword + " create`.")));
     }
 
     /**
-     * Returns the IDs that an up-to-date service may use for a reference: that of the current object or, until a
-     * replacement has been created, those of the deposed objects.
+     * Returns the IDs that an up-to-date service may use for a reference. Normally that is the ID of the current
+     * object. During a replacement, the old objects are <em>deposed</em>: they stay in the state until they are
+     * removed. Their IDs are returned until the new object has been created.
      */
     public List<String> acceptableIds(ReadContext context, String reference) {
         Address address = Address.parseReference(keyword, reference);

@@ -142,6 +142,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        // In a replacement, only the old versions are removed. A resource that leaves the topology loses all versions.
         Address address = delete.address();
         return List.of(
                 context.change(address) instanceof Change.Delete
@@ -183,7 +184,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
                     Entries.NONE.with("labels", ContentSpec.of(spec).rawLabels()));
             return Managers.execute(context, manager -> {
                 SwarmContent object = SwarmContent.named(manager, kind, name.orElse(""))
-                        .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
+                        .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", /* retryable= */ false));
                 String id = object.id();
                 manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
                     ObjectNode labels = document.withObjectProperty("Labels");

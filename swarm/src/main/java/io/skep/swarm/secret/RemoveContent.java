@@ -72,12 +72,17 @@ public record RemoveContent(Address address) implements ObjectStep {
                 throw e;
             }
             // Another attempt would only wait as long again.
-            throw new RemoteException(ErrorText.of(e), false, e)
+            throw new RemoteException(ErrorText.of(e), /* retryable= */ false, e)
                     .advising(NextStep.manual(
                             "Take it off that service, with `docker service update --" + address.kind() + "-rm`."));
         }
     }
 
+    /**
+     * Makes one attempt to remove the versions. Throws a retryable error if a service still uses one.
+     *
+     * @param reported the IDs of the versions that were already reported as in use; this method adds to the set
+     */
     @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
     private static Entries tryRemove(
             EngineApi manager, ApplyContext context, Address address, Optional<String> keepId, Set<String> reported)
@@ -94,7 +99,7 @@ public record RemoveContent(Address address) implements ObjectStep {
                         context.progress("note: waiting, because "
                                 + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
                     }
-                    throw new RemoteException(ErrorText.of(error), true, error);
+                    throw new RemoteException(ErrorText.of(error), /* retryable= */ true, error);
                 }
             }
         }

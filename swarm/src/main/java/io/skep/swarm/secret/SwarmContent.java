@@ -86,7 +86,10 @@ public record SwarmContent(JsonNode json) implements SwarmObject {
         return new AdoptedResource(Address.of(kind.keyword(), blockName), schema, body, name(), List.of());
     }
 
-    /** Returns the values with the object's content, if the engine returns content and it differs from theirs. */
+    /**
+     * Replaces the content in the values with the object's actual content, if the two differ. A secret's values are
+     * returned unchanged, because the engine does not reveal its content.
+     */
     Entries withActualContent(Entries values) {
         ContentSpec spec = ContentSpec.of(values);
         Optional<String> configured = spec.value()

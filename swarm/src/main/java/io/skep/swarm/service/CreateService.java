@@ -52,13 +52,13 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
                         "Service " + name + " already exists in the swarm, and " + reason.get()
                                 + ". Rename your service, or run `docker service rm " + name
                                 + "` to remove the existing one",
-                        false);
+                        /* retryable= */ false);
             }
             return UpdateService.update(manager, context, address, desired, Entries.NONE);
         }
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
-        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, "");
+        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, /* currentImage= */ "");
         ObjectNode document =
                 ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership());
         return ObjectOutputs.toStored(SwarmService.ID, manager.createService(document, options.auth()), name);

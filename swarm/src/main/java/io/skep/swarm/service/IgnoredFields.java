@@ -21,7 +21,11 @@ import java.util.TreeMap;
 
 /** Keeps what other tools have set in the fields of a service that {@code ignore_changes} names. */
 final class IgnoredFields {
-    /** An update needs the mode, the schedule and the image policy, and must follow a secret, config or network that is replaced. */
+    /**
+     * The fields that an update sends even if they are ignored. The update itself needs the mode, the schedule and the
+     * image policy. The other fields refer to secrets, configs and networks, and must switch to the new object when one
+     * is replaced.
+     */
     private static final Set<String> ALWAYS_SENT = Set.of(
             "mode",
             "schedule",
@@ -36,12 +40,17 @@ final class IgnoredFields {
 
     private static final String ENV = "env";
 
-    /** In the spec of an update, the names of the variables that keep their values. */
+    /**
+     * An extra field in the spec of an update step. It lists the environment variables that keep their current values.
+     */
     private static final String KEPT_ENV = "kept_env";
 
     private IgnoredFields() {}
 
-    /** Leaves the ignored fields out, because another tool may set them again between the plan and the step. */
+    /**
+     * Returns the spec for an update step, without the ignored fields. Sending the values that the plan observed would
+     * not do, because another tool may change them again between the plan and the step.
+     */
     static Entries forUpdate(Change.Update update, PlanContext context) {
         Lifecycle lifecycle = context.lifecycle(update.address());
         TreeMap<String, Value> fields = new TreeMap<>(update.after().entries());
@@ -59,6 +68,7 @@ final class IgnoredFields {
         return new Entries(fields);
     }
 
+    /** Returns whether {@link #forUpdate} omits this ignored path: a whole field, or one environment variable. */
     static boolean isLeftOut(List<String> path, Entries spec) {
         return path.size() == 1 ? !ALWAYS_SENT.contains(IgnoreChanges.keyOf(path.getFirst())) : isVariable(path, spec);
     }
@@ -67,7 +77,10 @@ final class IgnoredFields {
         return path.size() == 2 && IgnoreChanges.keyOf(path.getFirst()).equals(ENV) && spec.get(ENV) instanceof Entries;
     }
 
-    /** Completes the spec of {@link #forUpdate} with the ignored variables of the service, because the engine takes all at once. */
+    /**
+     * Adds the current values of the ignored environment variables to a spec from {@link #forUpdate}. The engine
+     * replaces a service's whole environment in an update, so a variable that is not sent would be removed.
+     */
     static Entries withKeptVariables(Entries spec, TaskTemplate current) {
         if (!(spec.get(KEPT_ENV) instanceof Value.Items(var kept) && spec.get(ENV) instanceof Entries given)) {
             return spec;
@@ -82,7 +95,11 @@ final class IgnoredFields {
         return spec.with(ENV, env).with(KEPT_ENV, Value.NOTHING);
     }
 
-    /** Gives a replacement the digest that an update would keep. Only the swarm knows one that an apply or another tool resolved. */
+    /**
+     * Returns the spec for a create step. If the step replaces a service that runs the same image, the spec gets that
+     * service's digest, as it would in an update. The digest is read from the swarm, because the state does not have
+     * one that an apply or another tool resolved.
+     */
     static Entries forCreate(Change.Create create, PlanContext context) {
         Address address = create.address();
         return context

@@ -43,6 +43,7 @@ import java.util.Optional;
  */
 record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
+    /** Returns the image to plan, or {@code PinnedSpec.NONE} to leave the image as the topology writes it. */
     PinnedSpec pin(Observed observed) throws InterruptedException {
         ServiceSpec spec = ServiceSpec.of(desired.spec());
         ImageName image = new ImageName(spec.image().known().orElse(""));
@@ -58,7 +59,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         boolean imported = priorImage.isEmpty() && observed instanceof Observed.Present;
         PinnedSpec kept = unchanged ? pinTo(priorImage.orElseThrow()) : PinnedSpec.NONE;
         if (unchanged && policy != ImagePolicy.ALWAYS) {
-            // Earlier releases ignored "pull_policy: never", and dropping their digest would restart the service.
+            // With the policy "never", a service normally drops its digest. A stack's service keeps it: earlier
+            // releases of skep ignored "pull_policy: never" and pinned a digest, and dropping it now would restart the
+            // service.
             return policy == ImagePolicy.CHANGED || spec.isInStack() ? kept : PinnedSpec.NONE;
         }
         boolean mayBePreloaded =
@@ -72,8 +75,11 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     /**
-     * The state has the image of an apply that failed, even if the service never got it. So the service's own image counts,
-     * unless the state has a digest for the desired one.
+     * Returns the image that the service had before this plan, which is normally the stored one.
+     *
+     * <p>A failed apply stores its image even if the service never received it. So if only one of the stored and the
+     * running image has the desired name, the running image is returned. The exception is a stored image that has the
+     * desired name and a digest, which always wins.
      */
     private static ImageName priorImage(ImageName stored, ImageName desiredImage, Observed observed) {
         if (stored.hasDigest() && isNamed(stored, desiredImage)) {
@@ -93,6 +99,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 .map(ImageName::new);
     }
 
+    /** Returns whether {@code image} is {@code name}, either exactly or with a digest added. */
     private static boolean isNamed(ImageName image, ImageName name) {
         return image.equals(name) || image.withoutDigest().equals(name);
     }
@@ -137,6 +144,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         };
     }
 
+    /** Returns whether the service exists and runs another image than this one, apart from the digest. */
     private static boolean replacesImage(Observed observed, ImageName image) {
         return observed instanceof Observed.Present(Entries values, var _)
                 && imageOf(values)
@@ -144,13 +152,20 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         .isPresent();
     }
 
-    /** Returns whether the service waits for something that may push or load its image. The apply checks again after that. */
+    /**
+     * Returns whether the service depends on a provider's resource or a command, either of which may push or load its
+     * image during the apply. A missing image is then only a warning, and the apply checks again.
+     */
     private boolean mayBeSupplied() {
         return desired.dependencies().stream()
                 .anyMatch(dependency -> Kinds.isFromProvider(dependency.kind()) || dependency.is("command"));
     }
 
-    /** Many Compose files ask to pull always. If a stack runs an archive's image, it has no digest that could have moved. */
+    /**
+     * Returns whether a stack's service already runs this image from a preloaded archive. The registry is then not
+     * queried, even for {@code pull_policy: always}, which many Compose files set. The service has no digest that could
+     * be out of date.
+     */
     private boolean keepsArchive(EngineReader manager, ImageName image) throws InterruptedException {
         return ServiceSpec.of(desired.spec()).isInStack()
                 && context.preloadStatus(image.text()) != PreloadStatus.NOT_PRELOADED

@@ -61,6 +61,7 @@ public record RemoveService(Address address) implements ObjectStep {
         return Entries.NONE;
     }
 
+    /** Removes the service and returns its ID. Returns empty if there is no such service that this state manages. */
     @RequiresEffect(Effect.StopsTasks.class)
     private Optional<String> remove(EngineApi manager, ApplyContext context)
             throws RemoteException, InterruptedException {

@@ -57,6 +57,7 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
             spread = readSpread(context);
         }
         if (spread.even()) {
+            // The empty string clears any uneven spread that an earlier rebalance accepted.
             return Entries.NONE.with(ACCEPTED_SPREAD, Values.text(""));
         }
         context.progress("service " + dockerName()

@@ -28,8 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Adapts a service for a rehearsal. On lab hosts it loses what they cannot honor, and what would let its tasks reach a real
- * system, such as an NFS server.
+ * Adapts a service for a rehearsal, which tries a change on a copy of the cluster. Constraints that name a real node
+ * are rewritten to name its copy. If the copy runs on lab hosts, the service also loses the settings that those hosts
+ * cannot honor, and the settings that would let its tasks reach a real system, such as an NFS server.
  */
 record ServiceCopy(CopyContext copy) {
 
@@ -50,7 +51,10 @@ record ServiceCopy(CopyContext copy) {
         return withoutResourceNeeds(withoutOutsideMounts(withoutHostNetwork(spec)));
     }
 
-    /** Returns a stand-in for each network, secret and config that the service uses. */
+    /**
+     * Returns a placeholder for each network, secret and config that the service uses. The copy creates a placeholder
+     * if the topology does not declare that object.
+     */
     static List<Resource> standIns(Entries spec) {
         ServiceSpec service = ServiceSpec.of(spec);
         List<Address> used = new ArrayList<>(service.networks());
@@ -71,7 +75,10 @@ record ServiceCopy(CopyContext copy) {
                 .toList();
     }
 
-    /** Points constraints that name a real node at its copy, and records the placement that the copy cannot try. */
+    /**
+     * Rewrites constraints that name a real node to name its copy. Also adds a note to the rehearsal's report if
+     * simulated hosts cannot test the service's placement.
+     */
     private Entries withCopiedNodes(Entries real) {
         ServiceSpec service = ServiceSpec.of(real);
         Placement placement = Placement.of(service);
@@ -103,6 +110,11 @@ record ServiceCopy(CopyContext copy) {
                         .toList()));
     }
 
+    /**
+     * Returns what replaces a constraint in the copy. A constraint on a real node's ID, IP address or hostname becomes
+     * a constraint on the name of that node's host. A {@code node.ip} constraint that names no single node is dropped.
+     * Any other constraint is kept.
+     */
     private Stream<Value> forCopy(Constraint constraint, Value original) {
         String key = constraint.key().toLowerCase(Locale.ROOT);
         Function<NodeOutputs, Optional<String>> output = NODE_IDENTITIES.get(key);
@@ -188,6 +200,7 @@ record ServiceCopy(CopyContext copy) {
         return spec;
     }
 
+    /** Removes the matching items from a list field. If there were any, adds {@code text} to the rehearsal's report. */
     private Entries removeItems(Entries spec, String key, String text, Predicate<Value> isRemoved) {
         List<Value> items = new ArrayList<>(Values.itemsOf(spec, key));
         if (!items.removeIf(isRemoved)) {

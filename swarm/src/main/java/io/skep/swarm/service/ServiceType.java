@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 public final class ServiceType extends SwarmObjectType<SwarmService>
         implements Pinning, Importing, Diffing, Sequencing, Rehearsable {
 
-    /** The observed value that only a failed job has. */
+    /** An observed value that only a failed job has. It becomes a difference, so the next apply runs the job again. */
     private static final String LAST_RUN = "last_run";
 
     public ServiceType() {
@@ -148,7 +148,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                         service.template().networkIds()),
                 ServiceReferences.contentReferencesById(context, spec));
         Entries values = ForcedUpdates.withOwedRestart(document, target);
-        // A job that failed under another tool is not run by surprise, and neither is a scheduled one.
+        // Reporting a failure makes the next apply run the job again. That would be a surprise for an imported job,
+        // which failed under another tool, and for a scheduled job, so their failures are not reported.
         boolean failed = !ObjectOutputs.of(target.outputs()).imported()
                 && !service.labels().has(JobLabels.SCHEDULE)
                 && JobRun.isFailedJob(manager, service);
@@ -166,7 +167,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
             revised.clear();
         }
         if (observed.get(LAST_RUN) instanceof Value.Text result) {
-            revised.add(new Difference(LAST_RUN, result, Values.text("complete"), false));
+            revised.add(new Difference(LAST_RUN, result, Values.text("complete"), /* forcesReplacement= */ false));
         }
         return revised;
     }
@@ -198,7 +199,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                         isNetwork ? "networks" : kind,
                         Values.text(dependencyChange.address().toString()),
                         Values.text(dependencyChange.address() + " (recreated)"),
-                        false))
+                        /* forcesReplacement= */ false))
                 : List.of();
     }
 
@@ -293,7 +294,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 RemoveService.class);
     }
 
-    /** A declared volume may have to go with its host before the service can be updated, so an ordering rule decides. */
+    /**
+     * Makes a service wait for every dependency's change except the removal or replacement of a declared volume. Such a
+     * volume may have to be removed with its host before the service can be updated, so an ordering rule places those
+     * steps.
+     */
     @Override
     public boolean waitsFor(Change dependency) {
         Entries before = switch (dependency) {

@@ -26,7 +26,8 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
 
     static void validate(EvaluatedBlock block) {
         ServiceValidator validator = new ServiceValidator(block, ServiceSpec.of(block.body()));
-        // A name is looked up at apply, but a block becomes its name only in a plan.
+        // A network given by name can be looked up during the apply, so it may be unknown. A reference to a network
+        // block is turned into a name only while planning, so it must be known by then.
         boolean areNames = Outline.elements(block.body().get("networks")).stream()
                 .allMatch(network -> Outline.of(network).example() instanceof Value.Text);
         block.checkKnown("networks", areNames ? Attribute.Need.PREFERABLY_TO_PLAN : Attribute.Need.TO_PLAN);
@@ -80,6 +81,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
                     "Attribute requires a job",
                     "schedule is valid only with mode = \"replicated-job\" or \"global-job\".");
         } else {
+            // A problem's text starts with the name of the attribute that is at fault.
             Cron.problem(spec.schedule().get(), spec.timeZone().orElse(Cron.DEFAULT_ZONE))
                     .ifPresent(problem -> error(problem.split(" ", 2)[0], "Invalid schedule", problem + "."));
         }

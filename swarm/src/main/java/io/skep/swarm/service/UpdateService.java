@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Updates a service in place, which includes scaling it. The swarm replaces the tasks according to the service's update
  * settings. If the last update was paused or rolled back, the spec is sent even when it is unchanged, because only a
- * new update clears that status. The same runs a failed job again.
+ * new update clears that status. A failed job also gets its unchanged spec, which runs it again.
  *
  * @param removed the labels and attributes to remove
  */
@@ -97,14 +97,22 @@ public record UpdateService(
     }
 
     /**
-     * Forces an update that would otherwise leave tasks behind. The swarm retries the tasks of a paused update only when
-     * their template changes. It also stops scheduling a waiting task once its service has a newer spec, even with the
-     * same template. In both cases an update is unfinished, so the plan has announced a restart.
+     * Returns the spec to send, with a forced restart if the swarm would otherwise leave an unfinished update stuck.
+     * This happens in two cases.
+     *
+     * <p>First, the update is paused and the spec is unchanged. The swarm retries such tasks only if their template
+     * changes.
+     *
+     * <p>Second, a task is waiting for a node, and the spec changes only outside the task template. The swarm stops
+     * scheduling a waiting task once its service has a newer spec, but does not replace the task.
+     *
+     * <p>The restart is no surprise, because the plan announces one for every service with an unfinished update.
      *
      * @param blocked whether the unfinished update waits for a task that has found no node
      */
     private static ObjectNode forceIfStuck(SwarmService service, ObjectNode spec, boolean blocked) {
-        // Another template replaces the waiting task anyway. If it is the last good one, the old tasks can stay.
+        // A changed template needs no force, because it replaces the waiting task anyway. If the change returns to the
+        // last good template, a force would also restart the old tasks needlessly.
         boolean keepsTemplate = EngineJson.isEquivalent(
                 TaskTemplate.of(spec).json(), service.template().json());
         boolean stuck =

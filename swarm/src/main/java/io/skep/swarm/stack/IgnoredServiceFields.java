@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics diagnostics, SourceRange range) {
     private static final String SERVICES = "services";
 
-    /** The fields that a Compose file spells too differently for a suggestion. */
+    /**
+     * Maps Compose keys to the service fields that a user means by them. These names differ too much for the usual "did
+     * you mean" suggestion to find them.
+     */
     private static final Map<String, String> COMPOSE_KEYS = Map.of(
             "environment", "env",
             "scale", "replicas",
@@ -46,11 +49,20 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
             "rollback_config", "rollback",
             "restart_policy", "restart");
 
+    /**
+     * Returns the paths to ignore for each service, and reports invalid entries. A path is a list of segments, each
+     * written as {@code .name} or {@code ["key"]}. An empty path stands for the whole service.
+     *
+     * @param entries the paths in the stack's {@code ignore_changes}
+     * @param ofAllProfiles supplies the stack's resources with every profile enabled, because an entry may name a
+     *     service whose profile is inactive
+     */
     Map<Address, List<List<String>>> resolve(
             List<List<String>> entries, List<Resource> resources, Supplier<List<Resource>> ofAllProfiles) {
         SortedMap<String, Resource> services = servicesByKey(resources);
         Map<Address, List<List<String>>> paths = new HashMap<>();
         for (List<String> entry : entries) {
+            // The key of the one service that an entry such as services.web.image names. Empty means all services.
             Optional<String> only = entry.getFirst().equals("." + SERVICES) && entry.size() > 1
                     ? Optional.of(IgnoreChanges.keyOf(entry.get(1)))
                     : Optional.empty();
@@ -60,7 +72,8 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
             if (!field.isEmpty()) {
                 field.set(0, "." + IgnoreChanges.keyOf(field.getFirst()));
             }
-            if ((only.isPresent() || !warnIfStackAttribute(field)) && check(field, ServiceSchema.SCHEMA, entry)) {
+            boolean namesStackAttribute = only.isEmpty() && warnIfStackAttribute(field);
+            if (!namesStackAttribute && check(field, ServiceSchema.SCHEMA, entry)) {
                 services.forEach((key, service) -> {
                     if (only.orElse(key).equals(key)) {
                         paths.computeIfAbsent(service.address(), _ -> new ArrayList<>())
@@ -89,6 +102,10 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
         }
     }
 
+    /**
+     * Warns if the path names an attribute of the stack block instead of a service's field, and returns whether it
+     * does.
+     */
     private boolean warnIfStackAttribute(List<String> field) {
         String name = IgnoreChanges.keyOf(field.getFirst());
         boolean own = stackSchema.attribute(name).isPresent() && !name.equals("resolve_image");
@@ -129,15 +146,22 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
             return false;
         } else if (block.filter(nested -> !nested.repeated()).isPresent()) {
             return check(rest, block.get().schema(), entry);
-        } else if (rest.size()
-                > (attribute.filter(field -> field.type() instanceof Type.MapOf).isPresent() ? 1 : 0)) {
+        }
+        // A path may go one segment further into a map, to name a key. Any other field is ignored as a whole.
+        boolean isMap = attribute.filter(field -> field.type() instanceof Type.MapOf).isPresent();
+        int maxFurtherSegments = isMap ? 1 : 0;
+        if (rest.size() > maxFurtherSegments) {
             diagnostics.error("Invalid attribute", problem + "ignore \"" + name + "\" as a whole.", range);
             return false;
         }
         return true;
     }
 
-    /** Docker's CLI sets the image's platforms with the image, and {@code docker stack deploy} also a label. */
+    /**
+     * Returns the path together with the paths that must be ignored along with it. Only {@code image} has any: when
+     * Docker's CLI changes an image, it also sets the service's platforms, and {@code docker stack deploy} sets a label
+     * too.
+     */
     private static List<List<String>> withCompanions(List<String> field, Resource service) {
         List<List<String>> paths = new ArrayList<>(List.of(field));
         if (field.equals(List.of(".image"))) {

@@ -28,8 +28,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Warns that a stack with a new name is a new stack, whose volumes start empty. Rejects a plan that would destroy a service
- * which keeps its name under a new address.
+ * Checks a plan for two kinds of renaming.
+ *
+ * <p>If a stack gets a new name in Docker, it is a new stack whose volumes start empty. This causes a warning. The
+ * check assumes a renaming if the plan destroys a service such as {@code old_web} and creates {@code new_web}.
+ *
+ * <p>If a service gets a new address in the topology but keeps its name in Docker, the plan would destroy it. This is
+ * an error that suggests a {@code moved} block.
  */
 public final class RenamedStacks implements PlanCheck {
     private static final int MAX_NAMES = 5;
@@ -49,6 +54,7 @@ public final class RenamedStacks implements PlanCheck {
             }
         }
         List<Diagnostic> problems = new ArrayList<>();
+        // The stack of each created service, by the rest of the service's name: "_web" -> "new".
         Map<String, String> newStacks = new HashMap<>();
         for (Change.Create create : created) {
             String name = ObjectNames.dockerName(create.address());
@@ -64,6 +70,7 @@ public final class RenamedStacks implements PlanCheck {
             }
             stackOf(name, create.after()).ifPresent(stack -> newStacks.put(name.substring(stack.length()), stack));
         }
+        // The volumes that each renaming leaves behind. A key is the pair of the old and the new stack name.
         Map<List<String>, SortedSet<String>> volumesByRenaming = new LinkedHashMap<>();
         destroyed.forEach((name, delete) -> stackOf(name, delete.before())
                 .filter(stack -> newStacks.containsKey(name.substring(stack.length())))
@@ -77,7 +84,7 @@ public final class RenamedStacks implements PlanCheck {
         return problems;
     }
 
-    /** Returns the name in Docker of the stack that an object's label names. */
+    /** Returns the Docker name of the stack that an object belongs to, according to its namespace label. */
     static Optional<String> namespaceOf(Entries spec) {
         return Optional.ofNullable(LABELED.read(spec).labels().known().get(StackNames.NAMESPACE_LABEL));
     }

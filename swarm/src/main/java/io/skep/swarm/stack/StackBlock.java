@@ -57,17 +57,17 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                             "The stack's name in Docker, with which the names of its resources start. Default: the block's label."),
                     Attribute.defaulted(
                             "environment",
-                            new Type.MapOf(TEXT, false),
+                            new Type.MapOf(TEXT, /* shared= */ false),
                             Entries.NONE,
                             "Variables for interpolation. They take precedence over the environment and .env."),
                     Attribute.optional(
                                     "sensitive",
-                                    new Type.ListOf(TEXT, false),
+                                    new Type.ListOf(TEXT, /* ordered= */ false),
                                     "Variables of the environment, .env or an env_file that are passwords. Plans and states store only their digests.")
                             .neededToPlan(),
                     Attribute.defaulted(
                                     "profiles",
-                                    new Type.ListOf(TEXT, false),
+                                    new Type.ListOf(TEXT, /* ordered= */ false),
                                     Values.texts(List.of()),
                                     "The Compose profiles to enable.")
                             .assumedIfUnknown(),
@@ -88,7 +88,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                             .neededToPlan(),
                     Attribute.optional(
                             "build_preload",
-                            new Type.ListOf(TEXT, true),
+                            new Type.ListOf(TEXT, /* ordered= */ true),
                             "Image archives to load into the engine before it builds, such as base images."),
                     Attribute.optional(
                             "resolve_image",
@@ -96,8 +96,8 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                             "The resolve_image of the services that have no pull_policy. Default: \"changed\"."),
                     Attribute.optional(
                             "wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."))
-            .withBlock("update", false, false, ServiceSchema.STACK_UPDATE)
-            .withBlock("adapt", false, false, Adaptation.SCHEMA);
+            .withBlock("update", /* required= */ false, /* repeated= */ false, ServiceSchema.STACK_UPDATE)
+            .withBlock("adapt", /* required= */ false, /* repeated= */ false, Adaptation.SCHEMA);
 
     static final SpecReader<StackSpec> READER = SpecReader.of(StackSpec.class, SCHEMA);
 
@@ -131,6 +131,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     public List<Resource> resources(EvaluatedBlock block) {
 
         Value environment = block.body().get("environment");
+        // The whole environment is sensitive, and the stack loads only if its values are revealed.
         if (environment instanceof Value.Secret(Entries plain, var _)
                 && !loadsWith(block, environment)
                 && loadsWith(block, plain)) {
@@ -162,6 +163,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                 .toList();
     }
 
+    /** Returns whether the stack loads without errors with this environment. Reports nothing. */
     private static boolean loadsWith(EvaluatedBlock block, Value environment) {
         Diagnostics diagnostics = new Diagnostics();
         loadChecked(
@@ -175,8 +177,12 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                 : new AdaptedLoad(block, StackBlock::loadWithMarks).resources();
     }
 
+    /**
+     * Loads the stack with marks, which are placeholder strings, in place of its sensitive and unknown variables. If a
+     * sensitive variable was used, loads the stack again with the real values to check that the marks changed nothing.
+     */
     private static List<Resource> loadWithMarks(EvaluatedBlock block) {
-        SensitiveMarks marks = new SensitiveMarks(true);
+        SensitiveMarks marks = new SensitiveMarks(/* enabled= */ true);
         UnknownMarks unknowns = new UnknownMarks(marks);
         Diagnostics diagnostics = new Diagnostics();
         List<Resource> resources = new StackReader(block.withDiagnostics(diagnostics), marks, unknowns).resources();
@@ -189,7 +195,10 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
         return block.diagnostics().hasErrors() && marks.isUsed() ? List.of() : resources;
     }
 
-    /** A place in a Compose file is in no block, so a warning must name the stack for its block to accept it. */
+    /**
+     * Adds the stack to the resources that a warning is about, so that the stack's block can accept the warning. The
+     * warning's location does not identify the block, because it lies in a Compose file.
+     */
     private static Diagnostic alsoAbout(Address stack, Diagnostic diagnostic) {
         return diagnostic
                 .tag()
@@ -256,7 +265,10 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
         return matches ? Optional.of(block.address()) : Optional.empty();
     }
 
-    /** Secrets, configs and images are replaced whenever their content changes. */
+    /**
+     * Applies {@code prevent_destroy} only to the stack's services. Its secrets, configs and images must stay
+     * replaceable, because they are replaced whenever their content changes.
+     */
     @Override
     public boolean isMain(Address resource) {
         return resource.is(Kinds.SERVICE);
@@ -292,7 +304,11 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                 .findFirst();
     }
 
-    /** Sorts lists, because secrets sort differently from their contents. An unknown value holds its secrets as they are. */
+    /**
+     * Returns a value in a form that is the same for both loads of a stack. Secrets are revealed. Lists are sorted,
+     * because a secret sorts differently from its content. All unknown values become equal, because the secrets inside
+     * them cannot be revealed.
+     */
     private static Value comparable(Value value) {
         if (value instanceof Value.Later) {
             return OpaqueValues.UNKNOWN;

@@ -33,7 +33,12 @@ public record ServiceStatus(
         boolean withoutNode,
         Optional<Schedule> schedule) {
 
-    /** A scheduled job, with its times as seen from the moment of reading. */
+    /**
+     * The status of a scheduled job.
+     *
+     * @param next the time of the next run, as of the moment the status was read
+     * @param missed the time of a run that was due but did not start, if there is one
+     */
     public record Schedule(ScheduledJob job, Optional<Instant> next, Optional<Instant> missed) {}
 
     /** Returns whether the service has at least the desired number of tasks. */
@@ -100,7 +105,11 @@ public record ServiceStatus(
                         .count();
     }
 
-    /** Returns why the newest task of some slot was not placed or did not start, or an empty string. */
+    /**
+     * Returns why the newest task of some slot was not placed or did not start, or an empty string.
+     *
+     * @param isShort whether the service has fewer tasks than desired. A rejected task counts only then.
+     */
     private static String startError(List<SwarmTask> tasks, boolean isShort) {
         return TaskFailures.bySlot(tasks).stream()
                 .map(List::getLast)

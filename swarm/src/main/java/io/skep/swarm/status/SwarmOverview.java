@@ -71,7 +71,7 @@ public record SwarmOverview(
         SwarmStatus status = SwarmStatusReader.readFromManager(
                 context,
                 new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()),
-                false,
+                /* queryHosts= */ false,
                 Map.of());
         return new SwarmOverview(
                 reached.host(),

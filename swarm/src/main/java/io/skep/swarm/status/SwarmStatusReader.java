@@ -38,7 +38,7 @@ public final class SwarmStatusReader {
             throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> reached = Managers.require(context);
         return reached.isPresent()
-                ? Optional.of(readFromManager(context, reached.get(), true, backupStops))
+                ? Optional.of(readFromManager(context, reached.get(), /* queryHosts= */ true, backupStops))
                 : Optional.empty();
     }
 
@@ -46,7 +46,7 @@ public final class SwarmStatusReader {
     public static Optional<SwarmStatus> readFromManagerOnly(ReadContext context)
             throws RemoteException, InterruptedException {
         return Managers.find(context) instanceof Managers.SearchResult.Reached reached
-                ? Optional.of(readFromManager(context, reached, false, Map.of()))
+                ? Optional.of(readFromManager(context, reached, /* queryHosts= */ false, Map.of()))
                 : Optional.empty();
     }
 

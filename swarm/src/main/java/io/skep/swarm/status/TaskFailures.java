@@ -29,14 +29,17 @@ public record TaskFailures(int count, String lastError) {
     private static final Duration RECOVERY_PERIOD = Duration.ofMinutes(10);
 
     /**
-     * The errors that a restore of the swarm causes: the containers of the backup's tasks are gone, and it holds back new
-     * ones by making the engine's {@code containers} directory read-only. Neither says anything about the task that runs
-     * in their place.
+     * Matches the task errors that {@code skep swarm restore} causes. The backup lists tasks whose containers no longer
+     * exist. The restore also blocks new containers for a while, by making the engine's {@code containers} directory
+     * read-only. Neither error says anything about the task that now runs in the slot.
      */
     private static final Pattern RESTORE_ERROR =
             Pattern.compile("^No such container: |mkdir \\S*/containers/\\p{XDigit}+: read-only file system");
 
-    /** A backup that stops a service puts a link to itself in place of the volume's data, so that no task starts meanwhile. */
+    /**
+     * Matches the task error that a volume backup causes. To keep tasks from starting while a service is stopped, the
+     * backup replaces the volume's data directory with a symbolic link that points to itself.
+     */
     private static final Pattern BACKUP_ERROR =
             Pattern.compile("/volumes/[\\w.-]+/_data.*too many (levels of symbolic )?links");
 
@@ -44,9 +47,10 @@ public record TaskFailures(int count, String lastError) {
     private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
     /**
-     * Leaves out the tasks that had ended when a backup last stopped their volume's tasks. To the swarm, those have crashed.
+     * Returns the history without the crashes that happened up to the last backup that stopped the volume's tasks. A
+     * backup stops tasks without the swarm's knowledge, so the swarm records them as crashed.
      *
-     * @param backupStops the times of those stops, by the volume's name
+     * @param backupStops when a backup last stopped the tasks of each volume, by the volume's name
      */
     static List<SwarmTask> sinceBackup(List<SwarmTask> history, Map<String, Instant> backupStops) {
         return history.stream()
@@ -93,6 +97,8 @@ public record TaskFailures(int count, String lastError) {
                 .filter(task -> !(slot.getLast().isRunning()
                         && RESTORE_ERROR.matcher(task.error()).find()))
                 .toList();
+        // A single failure gets the plain RECOVERY_PERIOD. After several, the period is at least twice the longest
+        // lifetime of a failed task, so that a slow crash loop does not look recovered.
         Duration recoveryPeriod = failed.stream()
                 .limit(failed.size() > 1 ? failed.size() : 0)
                 .map(task -> Duration.between(startTime(task), endTime(task)).multipliedBy(2))

@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * connection fails, the command keeps running in the container until it exits.
  *
  * @param args the command and its arguments, which are not interpreted by a shell
+ * @param input the command's standard input, or empty to attach none
  */
 public record ContainerCommand(String container, List<String> args, Optional<InputStream> input) {
 

@@ -24,12 +24,17 @@ import java.util.TreeMap;
  *
  * <p>Every service that mounts the volume is constrained to a node label, the volume's gate. Only a node with a complete copy has
  * that label, so no task can start without the data, whatever happens to skep.
+ *
+ * @param host the reference to the host that holds the data; empty only if the spec is that of a cluster volume
  */
 public record LocalVolumeSpec(Optional<String> host, String name, Status status) {
 
     public static final String STATUS = "status";
 
-    /** The observed value that an active volume has only if the container that protects it from pruning does not run. */
+    /**
+     * An observed value that an active volume has only while its keeper is not running. The keeper is the idle
+     * container that protects the volume from {@code docker volume prune}.
+     */
     public static final String KEEPER = BackupSpec.KEEPER;
 
     private static final String GATE_PREFIX = "io.skep.volume.";
@@ -72,7 +77,10 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
         return volumes;
     }
 
-    /** Returns a declared volume as it is before a plan. One that could not be read is on the host that its spec names. */
+    /**
+     * Returns a declared volume as it is before a plan, or empty if there is no such volume. A volume that could not be
+     * refreshed is assumed to be on the host that its spec names, with the status {@code UNREACHABLE}.
+     */
     public static Optional<LocalVolumeSpec> before(PlanContext context, Address address) {
         return switch (context.observed(address)) {
             case Observed.Present present -> ifLocal(present.values());

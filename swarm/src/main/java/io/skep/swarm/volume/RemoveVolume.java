@@ -59,16 +59,16 @@ public record RemoveVolume(Address address) implements ObjectStep {
         SwarmVolume drained = SwarmVolume.named(manager, name).orElse(existing.get());
         int nodes = drained.publishedCount();
         if (nodes > 0) {
-            throw new RemoteException("it is still published on " + (nodes == 1 ? "1 node" : nodes + " nodes"), true);
+            throw new RemoteException("it is still published on " + (nodes == 1 ? "1 node" : nodes + " nodes"), /* retryable= */ true);
         }
         try {
             manager.delete(drained.apiPath());
         } catch (EngineError error) {
             throw error.engineMessage().contains("in use")
-                    ? new RemoteException(ErrorText.of(error), true, error)
+                    ? new RemoteException(ErrorText.of(error), /* retryable= */ true, error)
                     : error;
         }
         // The storage plugin removes the volume asynchronously, so poll again.
-        throw new RemoteException("its storage plugin has not removed it yet", true);
+        throw new RemoteException("its storage plugin has not removed it yet", /* retryable= */ true);
     }
 }

@@ -31,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * by {@link LocalVolumeSpec}, and a cluster volume, which has a {@code driver} and whose fields this record holds.
  * Source: the {@code ClusterVolumeSpec} definition in the Engine API 1.42 reference.
  *
- * @param access the block as it is, for a request to copy
+ * @param access the unconverted {@code access} block, from which the create request copies its fields
+ * @param accessType the same block, read only to tell a block device from a file system
  */
 public record VolumeSpec(
         MaybeKnown<String> group,
@@ -46,7 +47,7 @@ public record VolumeSpec(
     static final String MIN_API_VERSION = "1.42";
 
     private static final Type TEXT = new Type.Text();
-    private static final Type MAP = new Type.MapOf(TEXT, false);
+    private static final Type MAP = new Type.MapOf(TEXT, /* shared= */ false);
 
     private static final Value EMPTY_LIST = Values.texts(List.of());
 
@@ -70,7 +71,7 @@ public record VolumeSpec(
                             "Whether the volume is a block device instead of a file system.")
                     .replacing(),
             optional("fs_type", TEXT, "The file system type.").replacing(),
-            defaulted("mount_flags", new Type.ListOf(TEXT, true), EMPTY_LIST, "The mount flags.")
+            defaulted("mount_flags", new Type.ListOf(TEXT, /* ordered= */ true), EMPTY_LIST, "The mount flags.")
                     .replacing());
 
     private static final Schema CAPACITY = Schema.of(
@@ -111,13 +112,13 @@ public record VolumeSpec(
                                     Entries.NONE,
                                     "Swarm secrets to pass to the CSI plugin, as a map from key to secret.")
                             .replacing(),
-                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the volume.")
+                    defaulted("labels", new Type.MapOf(TEXT, /* shared= */ true), Entries.NONE, "Labels of the volume.")
                             .replacing())
-            .withBlock(Kinds.BACKUP, false, false, BackupSpec.BLOCK)
-            .withBlock("access", false, false, ACCESS)
-            .withBlock("capacity", false, false, CAPACITY)
-            .withBlock("requisite", false, true, TOPOLOGY)
-            .withBlock("preferred", false, true, TOPOLOGY);
+            .withBlock(Kinds.BACKUP, /* required= */ false, /* repeated= */ false, BackupSpec.BLOCK)
+            .withBlock("access", /* required= */ false, /* repeated= */ false, ACCESS)
+            .withBlock("capacity", /* required= */ false, /* repeated= */ false, CAPACITY)
+            .withBlock("requisite", /* required= */ false, /* repeated= */ true, TOPOLOGY)
+            .withBlock("preferred", /* required= */ false, /* repeated= */ true, TOPOLOGY);
 
     private static final SpecReader<VolumeSpec> READER = SpecReader.of(VolumeSpec.class, SCHEMA);
 

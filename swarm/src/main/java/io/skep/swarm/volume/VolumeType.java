@@ -27,8 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The cluster volumes of the {@code volume} resource type, each provided by a CSI plugin. Only its availability can be updated in
- * place. Any other change replaces it with an empty volume.
+ * The part of the {@code volume} resource type that manages cluster volumes, which CSI plugins provide. {@code
+ * DeclaredVolumeType} extends it with volumes on a host. Only a cluster volume's availability can be updated in place.
+ * Any other change replaces the volume with an empty one.
  */
 public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsable {
 
@@ -41,7 +42,10 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
         return new Heading(110, "Volumes");
     }
 
-    /** A lab host could not keep this away from real systems. */
+    /**
+     * Includes cluster volumes in a rehearsal only if its hosts are simulated. On lab hosts, the plugin could reach
+     * real storage. {@code leaveOut} notes the omission in the report and returns false.
+     */
     @Override
     public boolean isCopied(CopyContext copy) {
         return copy.simulated() || copy.leaveOut();
@@ -134,7 +138,7 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
             String availability =
                     VolumeSpec.of(context.resolve(spec)).availability().get();
             if (!Managers.execute(context, manager -> SwarmVolume.setAvailability(manager, name, availability))) {
-                throw new RemoteException("Volume " + name + " no longer exists", false);
+                throw new RemoteException("Volume " + name + " no longer exists", /* retryable= */ false);
             }
             return context.outputs(address);
         }

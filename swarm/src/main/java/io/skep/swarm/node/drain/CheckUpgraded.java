@@ -58,6 +58,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        // The engine's outputs have a reason only if its change failed and was rolled back.
         String reason = NodeEngine.of(context.outputs(address.engine())).heldBack();
         if (!reason.isEmpty()) {
             throw new UserError(
@@ -81,7 +82,10 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
         return PreDrainSnapshot.cleared();
     }
 
-    /** After a manager's restart, the other nodes take a while to report that they are ready. */
+    /**
+     * Waits until overlay traffic flows between this node and another, and returns false on a timeout. The wait is
+     * needed because the other nodes take a while to become ready again after a manager's restart.
+     */
     private boolean awaitOverlay(ApplyContext context) throws RemoteException, InterruptedException {
         Backoff backoff = context.backoff(Duration.ofSeconds(30), Duration.ofSeconds(2));
         while (OverlayProbe.probeFrom(context, address) != OverlayProbe.Outcome.CONNECTED) {
@@ -107,11 +111,15 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             }
             throw findProblem(context, id, endedTasks)
                     .map(problem -> new RemoteException(
-                            "after the engine restart on " + address.label() + ", " + problem + ADVICE, false, timeout))
+                            "after the engine restart on " + address.label() + ", " + problem + ADVICE, /* retryable= */ false, timeout))
                     .orElse(timeout);
         }
     }
 
+    /**
+     * Describes the first sign that the services have not recovered, or returns empty if they have. Problems that a
+     * service already had before the drain are ignored. As a side effect, {@link EndedTasks} may restart a service.
+     */
     private Optional<String> findProblem(ApplyContext context, String id, EndedTasks endedTasks)
             throws RemoteException, InterruptedException {
         List<SwarmTask> nodeTasks =
@@ -145,7 +153,8 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
                 return Optional.of("service " + service.describe());
             }
         }
-        // A task that keeps failing is meant to be "ready" for most of the time, while it waits out the restart delay.
+        // A task in a crash loop spends most of its time waiting out the restart delay. Its desired state is then
+        // "ready" instead of "running", so the first loop above misses it.
         return nodeTasks.stream()
                 .filter(task -> task.desiredState().equals("ready"))
                 .filter(task -> !wasDegraded(snapshot, task.serviceId()))
@@ -155,8 +164,8 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
 
     /**
      * Returns whether a service would have too few nodes for its tasks even if all other nodes were in service. The
-     * restart is then not at fault: the plan has changed a label, a role or this node's availability, and may give the
-     * service another node only after this check.
+     * engine restart is then not the cause, so the check does not wait for the service. For example, the plan may have
+     * removed a label from this node, and add it to another node only after this check.
      */
     private static boolean hasRunOutOfNodes(ApplyContext context, String id, ReplicaStatus service)
             throws RemoteException, InterruptedException {
@@ -173,7 +182,11 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
                 });
     }
 
-    /** After a restart, the managers have a task's earlier state until its node reports again, which may be well after it is ready. */
+    /**
+     * Returns whether the node's own engine reports the task's container as not running. The managers cannot be trusted
+     * on this after a restart. They keep a task's earlier state until the node reports again, which may be well after
+     * the node is ready.
+     */
     private boolean hasStopped(ApplyContext context, SwarmTask task) throws RemoteException, InterruptedException {
         return !task.containerId().isEmpty()
                 && !HostEngines.reader(context, address).isRunning(task.containerId());

@@ -34,7 +34,7 @@ import java.util.TreeMap;
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  */
 public record DrainForUpgrade(Address address, String surge) implements ClusterStep {
-    /** Bounds the pulls in a large swarm, unless a service has more tasks to move. */
+    /** How many nodes pull one service's image in advance. A service with more tasks to move gets one node per task. */
     private static final int MAX_NODES_PER_SERVICE = 10;
 
     @Override
@@ -76,7 +76,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
             throw new RemoteException(
                     address.label() + " was not drained: " + String.join("; ", losses) + ". "
                             + TaskEvacuation.LOSS_ADVICE,
-                    false);
+                    /* retryable= */ false);
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .evacuate(context, id, PreDrainSnapshot.required(context, address))
@@ -98,7 +98,8 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
                 Managers.execute(context, manager -> DisplacedService.findAll(manager, context, List.of(nodeId)));
         Map<Address, List<SwarmService>> servicesByNode = new TreeMap<>();
         for (DisplacedService service : services) {
-            // The scheduler prefers nodes without a task of the service. The others have the image already.
+            // Pull only on nodes without a task of the service. The scheduler prefers them, and the other nodes have
+            // the image already.
             nodes.stream()
                     .filter(Placement.of(service.service())::isEligible)
                     .map(NodeView::id)

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
- * node is not drained.
+ * Drains a node that is about to be removed or replaced, and waits until no task runs on it. A node that is down counts
+ * as having no tasks, and the swarm's last node is not drained.
  */
 public record DrainNode(Address address) implements ClusterStep {
 
@@ -62,6 +62,7 @@ public record DrainNode(Address address) implements ClusterStep {
         return Entries.NONE;
     }
 
+    /** Sets the node's availability to drain. Returns false, and changes nothing, if it is gone or is the last node. */
     private static boolean drain(EngineApi manager, String id) throws RemoteException, InterruptedException {
         Optional<NodeView> entry = manager.findNode(id);
         // Only a manager can be the last node. Checking the role first avoids listing all nodes for each of thousands

@@ -26,7 +26,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Plans the operations that drain nodes and activate them again.
+ * Plans {@code skep drain}, {@code skep activate} and the drain before a host is shut down. An instance describes what
+ * draining the nodes that the user selected would do to the services.
  *
  * @param nodes all nodes as the managers report them
  * @param selected the IDs of the selected nodes, by their addresses of kind {@code node}

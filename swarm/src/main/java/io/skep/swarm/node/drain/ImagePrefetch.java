@@ -24,7 +24,10 @@ public final class ImagePrefetch {
 
     private ImagePrefetch() {}
 
-    /** Returns a warning for each failure, because the swarm may have credentials that this machine lacks. */
+    /**
+     * Pulls each image that the node does not have yet, and returns a warning for each failure. A failure is not an
+     * error, because the swarm may hold registry credentials that skep does not have.
+     */
     public static List<String> pullAll(ApplyContext context, Address node, List<SwarmService> services)
             throws InterruptedException {
         List<String> warnings = new ArrayList<>();
@@ -51,7 +54,9 @@ public final class ImagePrefetch {
         return warnings;
     }
 
-    /** Adds the default tag if there is none, because the engine would pull every tag. */
+    /**
+     * Returns the service's image, with {@code :latest} if it has no tag. Without a tag, the engine pulls every tag.
+     */
     private static ImageName imageOf(SwarmService service) {
         String name = service.image();
         return new ImageName(name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest");

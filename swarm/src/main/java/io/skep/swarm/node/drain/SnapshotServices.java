@@ -47,6 +47,7 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
         }
         String id = entry.get().id();
         String availability = entry.get().availability();
+        // The node is not active, and an existing snapshot shows that it had another availability before.
         boolean leftDrained = !availability.equals("active")
                 && PreDrainSnapshot.fromOutputs(context.outputs(address))
                         .filter(earlier -> !earlier.availability().equals(availability))

@@ -22,9 +22,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Moves the tasks off a node. Services that may surge start their extra tasks before the node's tasks are stopped. If
- * no other node can run the extra tasks, the node is not drained. The evacuation is complete when as many tasks run
- * elsewhere as ran before.
+ * Moves the tasks off a node, for {@link DrainForUpgrade} and {@link DrainManually}. The evacuation is complete when as
+ * many tasks run on other nodes as ran in total before.
+ *
+ * <p>Swarm stops a drained task before it starts the replacement. To avoid that gap, a service may <em>surge</em>: skep
+ * scales it up before the drain, and scales it down again once the node is set to drain. If no other node can run the
+ * extra tasks, the node is not drained.
  *
  * @param address the address of the node
  * @param surge which services may start extra tasks, as defined by {@link UpgradePolicy}
@@ -40,6 +43,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
     List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
+        // Undo any surge that an interrupted run left behind.
         recordedSurge(context, nodeId).scaleDown(context);
         Surge extraTasks = neededSurge(context, nodeId);
         if (!extraTasks.services().isEmpty()) {
@@ -98,8 +102,12 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     }
 
     /**
-     * Pauses the node, and returns the surge once its tasks run. A task that was assigned before the pause, such as one from
-     * another node of the batch, may start after the count, so the surge grows with the node's tasks.
+     * Pauses the node, starts the extra tasks on other nodes, and returns the surge once they run. On a failure, undoes
+     * the surge and restores the node's availability.
+     *
+     * <p>The surge is recomputed until it covers every task on the node. A task that was assigned to the node just
+     * before the pause may start only after the tasks were counted. That happens when another node is drained at the
+     * same time.
      */
     private Surge startSurge(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
@@ -119,6 +127,10 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
         }
     }
 
+    /**
+     * Waits until each surged service has enough tasks on other nodes. A service that has gained a task on this node in
+     * the meantime is not waited for, because {@link #startSurge} must scale it up again first.
+     */
     private void awaitSurge(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
         List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
@@ -142,7 +154,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                 + service.schedulingError().map(reason -> " (" + reason + ")").orElse("")
                 + drainReason.capacityAdvice;
         return switch (drainReason) {
-            case ENGINE -> new RemoteException(message, false);
+            case ENGINE -> new RemoteException(message, /* retryable= */ false);
             case DRAIN -> new ConvergenceException(message, REFUSED);
         };
     }
@@ -251,6 +263,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
 
         private final ApplyContext context;
         private final DrainReason drainReason;
+        /** Since when every service that is still awaited has had a scheduling error; empty if that is not the case. */
         private Optional<Instant> unschedulableSince = Optional.empty();
 
         ReplicaWaiter(ApplyContext context, DrainReason drainReason) {
@@ -274,7 +287,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                         pending -> pending.isEmpty() || isGracePeriodOver(),
                         ReplicaWaiter::describe);
             } catch (RemoteException e) {
-                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, false, e) : e;
+                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, /* retryable= */ false, e) : e;
             }
         }
 

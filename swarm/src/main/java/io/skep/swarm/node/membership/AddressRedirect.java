@@ -21,12 +21,12 @@ final class AddressRedirect {
 
     /** Adds the rule unless it already exists. */
     static void add(Connection host, StaleAddress stale) throws RemoteException, InterruptedException {
-        if (!host.query(ruleCommand("-C", stale, false)).isSuccess()
-                && !host.run(ruleCommand("-I", stale, true)).isSuccess()) {
+        if (!host.query(ruleCommand("-C", stale, /* mutating= */ false)).isSuccess()
+                && !host.run(ruleCommand("-I", stale, /* mutating= */ true)).isSuccess()) {
             throw new RemoteException(
                     "iptables could not redirect " + stale.advertised() + " to the manager's current address "
                             + stale.current() + ". The host cannot join without this redirect",
-                    false);
+                    /* retryable= */ false);
         }
     }
 
@@ -39,7 +39,7 @@ final class AddressRedirect {
             for (Command delete : deleteCommands(
                     executable, host.query(listCommand(executable)).stdout())) {
                 if (!host.run(delete).isSuccess()) {
-                    throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
+                    throw new RemoteException("could not remove an iptables rule: " + delete.line(), /* retryable= */ true);
                 }
                 hadRule = true;
             }
@@ -76,7 +76,7 @@ final class AddressRedirect {
     }
 
     static Command listCommand(String executable) {
-        return command(List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), false);
+        return command(List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), /* mutating= */ false);
     }
 
     /**
@@ -91,7 +91,7 @@ final class AddressRedirect {
             args.addAll(List.of(line.strip().replace("\"", "").split("\\s+", -1)).stream()
                     .skip(1)
                     .toList());
-            commands.add(command(args, true));
+            commands.add(command(args, /* mutating= */ true));
         });
         return commands;
     }

@@ -74,6 +74,8 @@ public record ApplyNodeSettings(
         OwnerLabels.remove(labels, removedLabels);
         settings.labels().known().forEach(labels::put);
         if (settings.exclusive().is(true)) {
+            // Remove every label that the topology does not set, except skep's own labels for volumes and for the
+            // host's name.
             labels.retain(labels.propertyNames().stream()
                     .filter(key -> settings.labels().known().containsKey(key)
                             || LocalVolumeSpec.isGate(key)

@@ -43,7 +43,7 @@ public record CheckUnlockKey(Address address) implements ClusterStep, Step.Harml
                                 + " was not changed: it is the only manager and would be locked after a restart, and "
                                 + Autolock.KEY_VARIABLE
                                 + (userKey.isEmpty() ? " is not set" : " is not the swarm's key"),
-                        false)
+                        /* retryable= */ false)
                 .advising(
                         Autolock.printKey(address),
                         NextStep.manual("Store the key safely, and set " + Autolock.KEY_VARIABLE + " to it."));

@@ -72,7 +72,7 @@ public record DemoteNode(
             throw new RemoteException(
                     "Cannot demote " + address.label()
                             + ": it is the only manager of the swarm. Add another manager first",
-                    false);
+                    /* retryable= */ false);
         }
         context.progress(address.label() + " is the last manager. The swarm is dissolved when it leaves");
         return Entries.NONE;

@@ -66,17 +66,21 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         Membership before = context.poll(
                 JOIN_TIMEOUT.plusSeconds(30),
                 address.label() + ": the engine did not finish starting swarm mode",
-                // A join that is still pending in the background after the deadline has failed.
                 () -> Membership.of(engine),
+                // An earlier join that is still pending in the background after the deadline counts as failed.
                 current -> !current.state().equals(Membership.PENDING)
                         || (current.isJoinIncomplete() && context.now().isAfter(deadline)),
                 Membership::describe);
+        // First end any membership that is not a working one in this swarm. FormerMember.leave makes the host leave if
+        // a recovery or a restore continued the swarm without it, and returns whether it did.
         if (!before.isInactive() && FormerMember.leave(context, address, before)) {
             before = before.afterLeaving();
         } else if (!before.isInactive() && !isMember(context, engine, before)) {
-            engine.leaveSwarm(true);
+            engine.leaveSwarm(/* force= */ true);
             before = before.afterLeaving();
         }
+        // A manager that has moved or was restored may advertise an address that it no longer has. Redirect that
+        // address on this host, or the join cannot succeed.
         List<StaleAddress> staleAddresses = before.isInactive() ? StaleAddress.findAll(context) : List.of();
         for (StaleAddress stale : staleAddresses) {
             context.progress(stale.node().label() + " advertises its previous address " + stale.advertised()
@@ -97,6 +101,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 join(context, engine);
             }
         }
+        // Wait until both the host and the managers report the membership.
         String id = context.poll(
                         JOIN_TIMEOUT,
                         address.label() + ": the host did not become a member of the swarm",
@@ -153,7 +158,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
 
     /**
      * Returns whether the host is an active member of the swarm. Returns false if it must leave and rejoin, because an
-     * earlier join failed or the managers no longer know a node that skep joined.
+     * earlier join failed or the managers no longer know a node that skep joined. Throws if the host is locked, is in
+     * another swarm, or has a broken membership.
      */
     private boolean isMember(ApplyContext context, EngineApi engine, Membership membership)
             throws RemoteException, InterruptedException {
@@ -163,7 +169,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         }
         if (membership.isLocked() && NodeDocument.storedId(context, address).isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it", false);
+                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it", /* retryable= */ false);
         }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
@@ -178,7 +184,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             return false;
         }
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
-        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.describeState() + ")", false)
+        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.describeState() + ")", /* retryable= */ false)
                 .advising(SwarmDirectory.stepsToLeave(context, address, membership));
     }
 
@@ -205,7 +211,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         if (membership.isBroken() || membership.isLocked()) {
             throw new RemoteException(
                     address.label() + ": joining the swarm failed (" + membership.state() + "): " + membership.error(),
-                    false);
+                    /* retryable= */ false);
         }
         return membership;
     }
@@ -232,7 +238,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             SwarmView swarm = manager.swarm();
             Matcher token = TOKEN.matcher(swarm.joinToken(asManager));
             if (!token.matches()) {
-                throw new RemoteException(manager.host() + ": the manager returned an invalid join token", false);
+                throw new RemoteException(manager.host() + ": the manager returned an invalid join token", /* retryable= */ false);
             }
             verifyCa(manager, context, token.group(1));
             return new JoinParameters(
@@ -254,7 +260,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                         manager.host() + ": the join token belongs to another certificate authority (" + digest
                                 + ") than the swarm's (" + expected
                                 + "). The CA may have just been rotated. The next plan reads the new one",
-                        false);
+                        /* retryable= */ false);
             }
         }
 

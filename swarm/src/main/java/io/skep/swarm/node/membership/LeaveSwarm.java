@@ -52,10 +52,13 @@ public record LeaveSwarm(
         if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
         }
+        // A recovery or a restore may have continued the swarm without this host. FormerMember.leave then saves the
+        // host's Raft log, makes the host leave, and returns true.
         boolean mayHaveRaftLog = before.get().isManager() || !before.get().isActive();
         if (mayHaveRaftLog && FormerMember.leave(context, address, before.get())) {
             return Entries.NONE;
         }
+        // The host may have joined again outside skep. Only the node that the state knows is made to leave.
         Optional<String> storedId = NodeDocument.storedId(context, address);
         boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
         boolean mayBeSameNode =
@@ -111,7 +114,7 @@ public record LeaveSwarm(
         Quorum quorum = Quorum.of(engine.nodes(), id);
         if (swarmFate.equals(DemoteNode.SWARM_STAYS) || quorum.remaining() > 0) {
             throw new RemoteException(
-                    "The manager " + address.label() + " cannot leave the swarm before it is demoted", false);
+                    "The manager " + address.label() + " cannot leave the swarm before it is demoted", /* retryable= */ false);
         }
         requireOnlyManagedServices(context, engine);
     }
@@ -124,7 +127,7 @@ public record LeaveSwarm(
             throw new RemoteException(
                     "Cannot dissolve the swarm on " + engine.host() + ": it runs services that skep does not manage: "
                             + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
-                    false);
+                    /* retryable= */ false);
         }
     }
 

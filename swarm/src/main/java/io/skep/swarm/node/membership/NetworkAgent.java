@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * The part of an engine that runs its overlay networks. Unlocking a manager stops the agent and starts another, and if the
- * stop comes late, Docker Engine starts none. The node is then ready, but its tasks with an overlay network never start.
- * Only a restart of the engine helps.
+ * Detects an engine that runs without its network agent, the part of Docker Engine that runs the overlay networks.
+ *
+ * <p>When a manager is unlocked, its engine stops the agent and starts a new one. If the old agent stops too late, the
+ * engine starts no new one. The node is then ready, but its tasks on overlay networks never start. Only a restart of
+ * the engine fixes this.
  */
 public final class NetworkAgent {
 
@@ -24,7 +26,7 @@ public final class NetworkAgent {
     public static final Command RESTART_ENGINE =
             Command.mutating("systemctl", "restart", "docker").withTimeout(Duration.ofMinutes(5));
 
-    /** A socket on the gossip port, 7946. */
+    /** Matches a line of {@code /proc/net/udp} for the agent's gossip port, 7946, which is 1F0A in hexadecimal. */
     private static final Pattern GOSSIP = Pattern.compile("(?m)^ *\\d+: \\p{XDigit}+:1F0A ");
 
     private static final int READS = 15;
@@ -32,7 +34,10 @@ public final class NetworkAgent {
 
     private NetworkAgent() {}
 
-    /** Waits for the agent of a ready node. Returns true only if the host lists its sockets and the agent has none. */
+    /**
+     * Returns whether the agent of a ready node still does not listen after about 30 seconds. Returns false if the
+     * host's sockets cannot be listed, because nothing is known then.
+     */
     public static boolean isMissing(ApplyContext context, Address node) throws RemoteException, InterruptedException {
         for (int read = 0; read < READS; read++) {
             String sockets =
@@ -51,7 +56,7 @@ public final class NetworkAgent {
         return new RemoteException(
                         node.label() + ": the engine did not start its overlay networking, so nothing listens on port"
                                 + " 7946. Docker Engine can fail in this way when a manager is unlocked",
-                        false)
+                        /* retryable= */ false)
                 .advising(new NextStep.RunOnHost(node.label(), RESTART_ENGINE.line()));
     }
 }

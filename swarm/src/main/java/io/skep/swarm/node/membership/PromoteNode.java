@@ -36,7 +36,7 @@ public record PromoteNode(Address address) implements ClusterStep {
             if (!manager.node(id).isReady()) {
                 throw new RemoteException(
                         address.label() + " is down. If it were promoted now, it would count as an unreachable manager",
-                        true);
+                        /* retryable= */ true);
             }
             return manager.setNodeRole(id, NodeSpec.MANAGER);
         });

@@ -35,7 +35,9 @@ public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
         return "Clean up after the interrupted join of " + address.label();
     }
 
-    /** The entries belong to hosts that are gone, so no membership ends. */
+    /**
+     * Declares only the removal of an object. No membership ends, because the entries belong to hosts that are gone.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         return List.of(new Effect.RemovesObject(address));
@@ -58,7 +60,7 @@ public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
             throws RemoteException, InterruptedException {
         if (!orphans.stream().allMatch(NodeView::isDown)) {
             throw new RemoteException(
-                    "the managers do not know yet whether a previous node of " + address.label() + " is down", true);
+                    "the managers do not know yet whether a previous node of " + address.label() + " is down", /* retryable= */ true);
         }
         for (NodeView entry : orphans) {
             String id = entry.id();

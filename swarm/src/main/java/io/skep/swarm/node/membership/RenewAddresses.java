@@ -49,7 +49,7 @@ public record RenewAddresses(Address address) implements Step {
         return "Update the managers' advertised addresses";
     }
 
-    /** The stale manager loses its role for a moment. */
+    /** Declares that the manager with the stale address is interrupted, because it is briefly demoted. */
     @Override
     public List<Effect> effects(PlanContext context) {
         List<Effect> effects = new ArrayList<>(List.of(new Effect.UpdatesNode(address)));
@@ -64,7 +64,8 @@ public record RenewAddresses(Address address) implements Step {
                     + stale.current());
             renew(context, stale);
         }
-        // This also runs when the step is retried after the address was renewed.
+        // Demote the stand-in even if no address was stale. An earlier attempt may have renewed the address and then
+        // failed, leaving the stand-in promoted.
         if (NodeOutputs.stored(context, address).role().equals(NodeSpec.WORKER)) {
             demoteStandIn(context);
         }
@@ -124,7 +125,7 @@ public record RenewAddresses(Address address) implements Step {
             throw new RemoteException(
                     "Cannot demote and promote " + stale.node().label()
                             + " to update its address: the other managers have no quorum without it. Bring them back online first",
-                    false);
+                    /* retryable= */ false);
         }
     }
 

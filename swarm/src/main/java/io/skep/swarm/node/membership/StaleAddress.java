@@ -65,7 +65,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
         return address.substring(address.lastIndexOf(':') + 1);
     }
 
-    /** Returns the manager whose address in the Raft log was not that of its host when the plan was made, after a move or a restore. */
+    /** Returns the manager that had a stale address when the plan was made, or empty if there was none. */
     public static Optional<Address> planned(PlanContext context) {
         return Cluster.principalManager(context)
                 .map(Address::node)

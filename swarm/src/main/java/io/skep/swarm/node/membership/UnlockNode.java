@@ -24,7 +24,7 @@ import java.util.Optional;
 /**
  * Unlocks a manager whose engine restarted in an autolocked swarm, and waits until the other managers can reach it.
  * Tries the key that the user supplied first, then the key from another manager. Sends no key if the node is not
- * locked. Starts over if the engine comes back without its {@link NetworkAgent}.
+ * locked. If the unlocked engine lacks its {@link NetworkAgent}, restarts the engine and unlocks it again.
  */
 public record UnlockNode(Address address) implements ClusterStep.OnHost {
 
@@ -57,8 +57,11 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
     }
 
     /**
-     * Restarts the engine, unless the quorum needs it or the restart would stop containers that the plan did not name. A swarm's only
-     * manager was unlocked with the user's key.
+     * Restarts the engine and returns whether that succeeded. Returns false without a restart if the quorum needs this
+     * manager, or if the restart would stop standalone containers, which the plan has not announced.
+     *
+     * <p>Restarting the only manager is safe. It can only have been unlocked with the user's key, so it can be unlocked
+     * again.
      */
     @RequiresEffect({Effect.UnlocksNode.class, Effect.ReturnsNode.class})
     private boolean restartEngine(ApplyContext context, String id) throws RemoteException, InterruptedException {
@@ -69,13 +72,17 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
         return context.connect(host()).run(NetworkAgent.RESTART_ENGINE).isSuccess();
     }
 
-    /** The keepers of volumes are skep's own, and start again with the engine. */
+    /**
+     * Returns whether the engine runs a container that is neither a task nor a volume's keeper. Keepers do not count,
+     * because they are skep's own and start again with the engine.
+     */
     private boolean runsStandaloneContainers(ApplyContext context) throws RemoteException, InterruptedException {
         return HostEngines.reader(context, address).containers(/* all= */ false).stream()
                 .filter(container -> !container.labels().has("com.docker.swarm.task.id"))
                 .anyMatch(container -> container.names().stream().noneMatch(name -> name.startsWith("/skep-keeper-")));
     }
 
+    /** Unlocks the engine if it is locked, and returns whether it was. */
     private boolean unlockIfLocked(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
         Membership before = context.poll(
@@ -110,7 +117,7 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
                             address.label() + ": the swarm's unlock key was rejected ("
                                     + rejection.get().engineMessage()
                                     + "). The key was rotated while the node was down",
-                            false,
+                            /* retryable= */ false,
                             rejection.get())
                     .advising(NextStep.manual("Set " + Autolock.KEY_VARIABLE
                             + " to the previous key. Without it, make the node leave and rejoin with `skep apply -replace='"
@@ -118,7 +125,7 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
         }
     }
 
-    /** Tries a key until the engine accepts or rejects it. A timeout names the last error. */
+    /** Sends a key until the engine accepts or rejects it. Returns the rejection, or empty if the key was accepted. */
     private Optional<EngineError> tryUnlock(ApplyContext context, EngineApi engine, String key)
             throws RemoteException, InterruptedException {
         return context.retry(

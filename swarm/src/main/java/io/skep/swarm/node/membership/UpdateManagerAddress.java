@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes the only manager advertise the new address of its host, which restarts its tasks, and reconnects the workers
- * that look for it at the previous one. Every node keeps its ID.
+ * Makes a swarm's only manager advertise the new address of its host. This restarts the manager's tasks. The step then
+ * reconnects the workers, which still look for the manager at its previous address. Every node keeps its ID.
  *
- * @param address the manager's node, or a node that is about to join
+ * @param address the node whose change includes this step: the manager, or a node that is about to join
  * @param manager the manager's node
  * @param spec the swarm's settings that the engine would otherwise reset
  * @param nodeSpec the addresses from the manager's spec
@@ -46,7 +46,10 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
         return "Make " + manager.label() + " advertise its new address";
     }
 
-    /** Any worker may have to stand in for the manager, unless a node is about to join, which then does. */
+    /**
+     * Declares which nodes may be interrupted. {@link RenewAddresses} needs a second node to act as the manager for a
+     * moment. If a node is about to join, that node does so. Otherwise it may be any worker, so all nodes are declared.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         if (!address.equals(manager)) {
@@ -72,6 +75,8 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
         for (StaleAddress stale : staleAddresses) {
             List<Address> workers = runningWorkers(context);
             List<Address> cutOff = notReady(context, engine, workers);
+            // Without a worker, no node can stand in for the manager. If no worker is cut off and a node is about to
+            // join, that node renews the address after its join.
             if (workers.isEmpty() || (cutOff.isEmpty() && !address.equals(manager))) {
                 continue;
             }
@@ -90,7 +95,7 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
         return Entries.NONE;
     }
 
-    /** Returns the other nodes whose hosts respond and still are those nodes. The plan replaces the rest. */
+    /** Returns the nodes other than the manager that the refresh found joined, and that the plan does not remove. */
     private List<Address> runningWorkers(ApplyContext context) {
         List<Address> workers = new ArrayList<>();
         for (Address node : context.outputs(Kinds.NODE).keySet()) {

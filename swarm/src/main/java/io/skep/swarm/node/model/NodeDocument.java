@@ -29,21 +29,24 @@ import tools.jackson.databind.JsonNode;
 /** Converts the Engine API's node object to the node resource's attributes and outputs. */
 public final class NodeDocument {
 
+    /** The attribute that is true if both the host's engine and the managers report the node as a member. */
     public static final String JOINED = "joined";
     public static final String LOCKED = "locked";
     public static final String EXCLUSIVE = "exclusive";
+    /** The attribute that lists the labels which the topology does not set. Only an exclusive node has it. */
     public static final String OTHER_LABELS = "other_labels";
+    /** The attribute that holds an address which a manager still advertises but no longer has. */
     public static final String STALE_ADDRESS = "former_address";
     /** The observed value that is true if the host is a manager of a second swarm with this swarm's ID. */
     public static final String SECOND_SWARM = "second_swarm";
 
     /**
-     * The node label that has the host's name. A node gets it once a service names its host, and then keeps it, so that a
-     * service which moves away can still be rolled back.
+     * The node label that holds the host's name. A node gets the label when a service is first pinned to its host. The
+     * node keeps it after the service moves to another host, so that the service can still be rolled back.
      */
     public static final String HOST_LABEL = "io.skep.host";
 
-    /** The constraint that selects a host, without the host's name. */
+    /** The start of the constraint that pins a service to a host. The host's name follows it. */
     public static final String HOST_CONSTRAINT = "node.labels." + HOST_LABEL + "==";
 
     private NodeDocument() {}
@@ -56,7 +59,7 @@ public final class NodeDocument {
     /** Returns a node's ID from the state, or throws an error that names the node. */
     public static String requiredId(ReadContext context, Address node) throws RemoteException {
         return storedId(context, node)
-                .orElseThrow(() -> new RemoteException(node.label() + ": the node ID is not known yet", false));
+                .orElseThrow(() -> new RemoteException(node.label() + ": the node ID is not known yet", /* retryable= */ false));
     }
 
     /** Returns the node's attributes under their names in the spec. */
@@ -75,7 +78,8 @@ public final class NodeDocument {
         if (NodeSpec.of(target.desired().orElse(reference)).exclusive().is(true)) {
             values.put(OTHER_LABELS, Values.texts(unmanagedLabels(entry.labels(), target)));
         }
-        // The API does not report these. The addresses matter only when the node joins.
+        // The API reports neither the configured addresses nor "exclusive", so both are copied from the spec. The
+        // addresses matter only when the node joins.
         NodeAddresses.addressAttributes(reference).entries().forEach(values::put);
         return values.put(EXCLUSIVE, reference.get(EXCLUSIVE))
                 .put(JOINED, Values.bool(joined))
@@ -139,7 +143,7 @@ public final class NodeDocument {
                 timeout,
                 failure,
                 () -> Managers.executeOnce(context, manager -> manager.findNode(id))
-                        .orElseThrow(() -> new RemoteException("the managers do not list the node " + id, true)),
+                        .orElseThrow(() -> new RemoteException("the managers do not list the node " + id, /* retryable= */ true)),
                 awaited,
                 NodeView::describe));
     }

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * been checked, so that a retry or a resumed run does not mistake the effects of the drain for the baseline.
  *
  * @param availability the node's availability
- * @param running the number of tasks that were running as desired, by service ID; for a global service, only the one on this node
+ * @param running the number of tasks that were running as desired, by service ID. For a global service, only its task
+ *     on this node counts.
  * @param degraded the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
  * @param overlayConnected whether overlay traffic flowed between the node and its peers
  */
@@ -41,6 +42,13 @@ public record PreDrainSnapshot(
         degraded = List.copyOf(degraded);
     }
 
+    /**
+     * Creates the snapshot for a node that is about to be drained.
+     *
+     * @param services the status of every replicated service
+     * @param globalOnNode the IDs of the global services that run a task on the node
+     * @param degradedOnNode the IDs of the services with a task on the node that should run but does not
+     */
     public static PreDrainSnapshot of(
             String nodeId,
             String availability,
@@ -75,7 +83,7 @@ public record PreDrainSnapshot(
     public static PreDrainSnapshot required(ReadContext context, Address node) throws RemoteException {
         return fromOutputs(context.outputs(node))
                 .orElseThrow(() -> new RemoteException(
-                        node.label() + ": the status of the services before the drain was not recorded", false));
+                        node.label() + ": the status of the services before the drain was not recorded", /* retryable= */ false));
     }
 
     /** Returns the snapshot as node outputs. */

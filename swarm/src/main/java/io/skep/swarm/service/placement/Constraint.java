@@ -14,6 +14,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>No node satisfies a key that the swarm does not know, with either operator.
  * Source: {@code NodeMatches} in SwarmKit's manager/constraint/constraint.go.
+ *
+ * @param mustEqual true for the operator {@code ==}, false for {@code !=}
  */
 public record Constraint(String key, boolean mustEqual, String expected) {
     private static final Pattern PATTERN = Pattern.compile("\\s*(.+?)\\s*(==|!=)\\s*(.*?)\\s*");
@@ -26,7 +28,10 @@ public record Constraint(String key, boolean mustEqual, String expected) {
                 : Optional.empty();
     }
 
-    /** Returns whether the node satisfies the constraint, or may do so because its value is not known. */
+    /**
+     * Returns whether the node satisfies the constraint or may do so. In a planned node, a JSON null stands for a value
+     * that is known only after the apply, and such a value may match.
+     */
     public boolean mayMatch(NodeView node) {
         return node.valueOf(key)
                 .filter(value -> value.isNull() || matches(value.asString("")))

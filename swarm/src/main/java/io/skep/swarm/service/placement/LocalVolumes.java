@@ -23,10 +23,16 @@ import java.util.stream.Stream;
  * The data of a service that is stored separately on each node: named local volumes, and bind mounts. The swarm moves
  * tasks but not this data, so a moved task starts without it. Has no side effects.
  *
- * <p>A {@code local} volume whose options mount a file server is not included, and neither is a bind mount of something
- * that every host has, such as the engine's socket, or a declared volume, which the tasks cannot leave.
+ * <p>Three kinds of mount are not included:
  *
- * @param names the names of the volumes and the paths of the bind mounts, or {@link #SENSITIVE} in place of one
+ * <ul>
+ *   <li>a {@code local} volume whose options mount a file server
+ *   <li>a bind mount of something that every host has, such as the engine's socket
+ *   <li>a declared volume, because its tasks cannot move away from it
+ * </ul>
+ *
+ * @param names the names of the volumes and the paths of the bind mounts, with {@link #SENSITIVE} in place of
+ *     a sensitive name or path
  */
 public record LocalVolumes(List<String> names) {
     private static final String SENSITIVE = "(sensitive value)";
@@ -48,7 +54,7 @@ public record LocalVolumes(List<String> names) {
         return of(service, source -> !service.constraints().contains(LocalVolumeSpec.constraint(source)));
     }
 
-    /** Finds the local data that a service mounts before an update, and no longer mounts after it, even if declared. */
+    /** Finds the local data that a service mounts before an update but not after it. This includes declared volumes. */
     public static LocalVolumes unmountedBy(ServiceSpec before, ServiceSpec after) {
         Set<String> kept = after.mounts().stream()
                 .flatMap(mount -> mount.source().known().stream())
@@ -121,7 +127,7 @@ public record LocalVolumes(List<String> names) {
     /** Returns a phrase for messages, such as {@code the local volume "data"}. */
     @Override
     public String toString() {
-        return Stream.of(phrase("the local volume", false), phrase("the bind mount", true))
+        return Stream.of(phrase("the local volume", /* paths= */ false), phrase("the bind mount", /* paths= */ true))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" and "));
     }

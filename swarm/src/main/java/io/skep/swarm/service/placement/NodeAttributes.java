@@ -23,7 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeAttributes {
     private static final SpecReader<Declared> READER = SpecReader.of(Declared.class);
 
-    /** What a node, its engine or its host declares. It is read without a schema, because an unknown value has no default. */
+    /**
+     * The attributes of a node, an engine or a host that a constraint can test. They are read without a schema, so that
+     * an unknown value is not replaced by its default.
+     */
     private record Declared(
             MaybeKnown<String> name,
             MaybeKnown<String> role,
@@ -42,7 +45,7 @@ public final class NodeAttributes {
         putLabels(spec, values, differences);
     }
 
-    /** Sets and removes labels as the steps do, which keep those that the topology has never set. */
+    /** Sets and removes labels as the apply will. Labels that the topology has never set are kept. */
     public static void putLabels(ObjectNode owner, Entries values, List<Difference> differences) {
         Declared declared = READER.read(values);
         Value desired = Values.revealed(declared.labels());
@@ -59,7 +62,9 @@ public final class NodeAttributes {
         }
     }
 
-    /** Returns the document of a node about which only the specs of its three resources are known. */
+    /**
+     * Returns the document of a planned node, built only from the specs of its host, its engine and the node itself.
+     */
     public static NodeView declared(Entries host, Entries engine, Entries node) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.putObject("Description")

@@ -104,7 +104,10 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
         return isSchedulable(node) && satisfiesConstraints(node) && supportsPlatform(node);
     }
 
-    /** Returns whether a node may satisfy the constraints, whatever its state. A running task needs no more to stay. */
+    /**
+     * Returns whether a node may satisfy the constraints, even if it is down or paused. This is the only placement rule
+     * that a task must meet to stay on its node once it runs.
+     */
     public boolean satisfiesConstraints(NodeView node) {
         return constraints.stream().allMatch(constraint -> constraint.mayMatch(node));
     }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What one or more tasks hold on their node, so that other tasks cannot have it. A node that does not report its
- * resources has enough of them.
+ * The CPU, memory and host ports that one or more tasks reserve on their node, and that other tasks therefore cannot
+ * use. A node that does not report its CPU or memory is assumed to have enough.
  *
  * @param nanoCpus the reserved CPU, in billionths of a CPU
  * @param memoryBytes the reserved memory

@@ -78,7 +78,7 @@ final class ConnectivityCheck {
                             + " through the routing mesh, but the kernel of " + host.label()
                             + " has no ip_vs. The tasks are running but unreachable."
                             + " Set mode = \"host\" in the port block, or load the ip_vs module",
-                    false);
+                    /* retryable= */ false);
         }
         for (Port port : ports) {
             warnIfPortUnreachable(context, name, host, port, listenAdvice(port));
@@ -140,7 +140,7 @@ final class ConnectivityCheck {
         return result.exitCode() == 127 && result.stderr().contains("bash");
     }
 
-    /** Returns the probe for BusyBox, whose {@code nc} may have no {@code -z}. */
+    /** Returns the TCP probe for a host without Bash. It avoids {@code -z}, which BusyBox's {@code nc} may lack. */
     static Command netcatCommand(String address, long port) {
         return Command.readOnly("nc", "-w", "3", address, Long.toString(port), "-e", "true");
     }

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 public record ConvergeService(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     /** Any number of services may be converging, so their polls take turns instead of flooding the manager. */
-    private static final Semaphore POLLS = new Semaphore(20, true);
+    private static final Semaphore POLLS = new Semaphore(20, /* fair= */ true);
 
     private static final NextStep FIX = NextStep.manual("Fix the cause shown above.");
 
@@ -39,8 +39,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             "Fix the cause shown above. If the old tasks hold the place that the new ones need, add a node, or apply"
                     + " once with the update order \"stop-first\".");
 
+    /** The start of a sentence that {@link #forceAdvice} completes, for a task that has found no node. */
     private static final String UNSCHEDULED =
             "Swarm stops scheduling a task that was waiting when its service changed, so if a node has room by now";
+    /** The start of a sentence that {@link #forceAdvice} completes, for a task that its node never began to prepare. */
     private static final String STALLED =
             "An engine that could not record a task, as on a full disk, does not try again. Once the node works";
 
@@ -75,6 +77,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
+    /** Returns advice for a failed rollout: what is serving now, and how to get the last good release back. */
     private NextStep releaseAdvice(ApplyContext context, ServiceSpec desired) throws InterruptedException {
         try {
             return Managers.executeOnce(context, manager -> {
@@ -93,7 +96,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    /** Waits as {@link #run} does, for a service that has no new release to go back from. */
+    /**
+     * Waits until the service converges. Unlike {@link #run}, this adds no advice on returning to the last good
+     * release, so it also suits callers that only restart the current release.
+     */
     public void await(ApplyContext context) throws RemoteException, InterruptedException {
         Entries values = context.resolve(spec);
         ServiceSpec desired = ServiceSpec.of(values);
@@ -128,7 +134,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    /** Swarm creates no task for such a service, so none is pending. It may be meant for nodes that join later. */
+    /**
+     * Warns about a global service for which no node is eligible. Swarm creates no task for it, so it converges at
+     * once. This is not an error, because the service may be meant for nodes that join later.
+     */
     private void warnOfNoNode(ApplyContext context, ServiceSpec desired, RolloutSnapshot snapshot) {
         if (desired.mode().isGlobal()
                 && snapshot.desiredCount() == 0
@@ -138,7 +147,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    /** A plan cannot read an image that no node has yet. */
+    /**
+     * Warns about volumes that the image itself declares, if the service mounts a declared volume. The check runs after
+     * the rollout, because a plan cannot inspect an image that no node has yet.
+     */
     private void warnOfImageVolumes(ApplyContext context, ServiceSpec desired, RolloutSnapshot snapshot)
             throws InterruptedException {
         Optional<Address> node = snapshot.tasks().stream()
@@ -160,7 +172,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    /** The API does not show which tasks Swarm has given up on, and replacing them restarts the running ones too. */
+    /**
+     * Returns the advice to force an update. skep leaves that to the user for two reasons: the API does not show which
+     * tasks Swarm has given up on, and a forced update restarts the running tasks too.
+     */
     private NextStep forceAdvice(ServiceSpec desired, String condition) {
         return NextStep.manual("Fix the cause shown above. " + condition + ", "
                 + (desired.mode().isJob() ? "start the job over" : "replace all tasks")
@@ -174,7 +189,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         try {
             return Managers.execute(context, manager -> {
                 SwarmService service = SwarmService.named(manager, dockerName())
-                        .orElseThrow(() -> new RemoteException(removed, false));
+                        .orElseThrow(() -> new RemoteException(removed, /* retryable= */ false));
                 return RolloutSnapshot.of(manager, service, desired);
             });
         } finally {
@@ -185,7 +200,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
     private static Set<String> previouslyFailedTasks(RolloutSnapshot first, ServiceSpec desired) {
         if (desired.mode().isJob() && new JobRun(first.tasks(), desired.mode().isGlobal()).hasFailed()) {
-            // These failures are the result.
+            // The job has already failed for good. Its failed tasks are the outcome to report, so none is ignored.
             return Set.of();
         }
         return first.tasks().stream()

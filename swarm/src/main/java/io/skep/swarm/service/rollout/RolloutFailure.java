@@ -62,7 +62,11 @@ public final class RolloutFailure {
         return tasks.stream().filter(test).max(Comparator.comparingLong(SwarmTask::version));
     }
 
-    /** After a rollback, the tasks that failed no longer have the current spec. Only the last failure is surely one of them. */
+    /**
+     * Returns the tasks that belong to this rollout, which are normally those with the current spec. After a rollback,
+     * the failed tasks no longer have that spec. Only the most recent failure is then certain to belong to this
+     * rollout, so only that task is returned.
+     */
     private static List<SwarmTask> candidates(EngineReader manager, SwarmService service)
             throws RemoteException, InterruptedException {
         if (!service.updateState().startsWith("rollback")) {
@@ -104,7 +108,10 @@ public final class RolloutFailure {
         return output;
     }
 
-    /** Swarm reports an unhealthy task as complete, with no error, if its program exits cleanly on SIGTERM. */
+    /**
+     * Returns whether a task failed, or completed although it must keep running. The second case covers an unhealthy
+     * task: if its program exits cleanly on SIGTERM, Swarm reports it as complete, with no error.
+     */
     private static boolean endedUnexpectedly(SwarmTask task) {
         boolean mustKeepRunning = !task.desiredState().equals("complete")
                 && task.template().restartCondition().equals("any");

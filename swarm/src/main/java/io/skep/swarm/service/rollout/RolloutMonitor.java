@@ -43,19 +43,28 @@ final class RolloutMonitor {
     private final Duration schedulingTimeout;
     private final boolean job;
     private final boolean global;
+    /** Whether the restart condition lets a task end successfully, so that a completed task counts as ready. */
     private final boolean mayComplete;
     private final boolean neverRestarts;
     private final Set<String> ignoredTaskIds;
     private final Consumer<String> progressListener;
 
+    /** The last status seen for each task, by task ID. A progress message is sent only when it changes. */
     private final Map<String, String> states = new HashMap<>();
+    /** The IDs of the failed tasks, by cause. A cause combines a slot, a state and an error. */
     private final TreeMap<String, Set<String>> failedTasksByCause = new TreeMap<>();
+    /** The message of the latest failure, by cause. */
     private final Map<String, String> failureMessages = new HashMap<>();
+    /** When each task that has no node was first seen, by the task's name and scheduling error. */
     private final TreeMap<String, Instant> unschedulableSince = new TreeMap<>();
+    /** When each task was first seen assigned to a node that had not begun to prepare it, by task ID. */
     private final Map<String, Instant> awaitingNodeSince = new HashMap<>();
+    /** Describes the tasks that have waited for their node for longer than the scheduling timeout. */
     private List<String> stalledTasks = List.of();
+    /** The running tasks that are being watched for the stability period. Any change of the set restarts the period. */
     private Set<String> stableTaskIds = Set.of();
     private Instant stableSince = Instant.MIN;
+    /** When the number of ready tasks last reached a new maximum. The progress timeout counts from here. */
     private Instant lastProgress;
     private long maxReadyCount = -1;
     private boolean allTasksRun;
@@ -106,7 +115,7 @@ final class RolloutMonitor {
                         .map(task -> describeTask(snapshot, task) + ": " + task.error())
                         .collect(Collectors.toSet()));
         return switch (snapshot.updateState()) {
-            // The swarm still reports "paused" even if the tasks started later.
+            // A paused update stays "paused" even if its tasks start later, so it fails only if tasks are missing.
             case "paused" ->
                 hasEnoughTasks(snapshot)
                         ? checkStability(snapshot, now)
@@ -137,7 +146,10 @@ final class RolloutMonitor {
                         + "). Run: skep logs " + service);
     }
 
-    /** Returns whether a node has left a task of the last snapshot untouched for so long that it has lost track of it. */
+    /**
+     * Returns whether the last snapshot has a task that is assigned to a node, but that the node did not begin to
+     * prepare within the scheduling timeout. The node has then lost track of the task.
+     */
     boolean hasStalledTask() {
         return !stalledTasks.isEmpty();
     }
@@ -243,7 +255,10 @@ final class RolloutMonitor {
         return task.shouldRun() && task.state().equals("starting");
     }
 
-    /** Swarm keeps a task in the state "starting" until it is healthy. The spec does not show a health check of the image. */
+    /**
+     * Describes a task's state. Swarm keeps a task in the state "starting" until its health check passes. The image may
+     * define a health check that the spec does not show, which is why the text can say "if it has one".
+     */
     private static String describeState(SwarmTask task) {
         return isStarting(task)
                 ? "starting, and waiting for its health check to pass"

@@ -64,7 +64,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
             case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
                 MissingImage missing = new MissingImage(image, service);
                 if (isMissing && missing.failsEveryTask(manager, context)) {
-                    throw new RemoteException(address + ": " + missing.problem(reason), false)
+                    throw new RemoteException(address + ": " + missing.problem(reason), /* retryable= */ false)
                             .advising(NextStep.manual(missing.remedy()));
                 }
                 context.progress("warning: image " + image.text()
@@ -74,7 +74,10 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         };
     }
 
-    /** Counts the nodes that are unavailable too, because this apply may have drained them for a while. */
+    /**
+     * Fails or warns if the image does not support the platforms of the service's nodes. Unavailable nodes count too,
+     * because this apply may have drained them only for a while.
+     */
     private static void checkPlatforms(
             EngineReader manager, ApplyContext context, ServiceSpec service, PlatformCheck check)
             throws RemoteException, InterruptedException {
@@ -87,7 +90,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         String text = problem.summary() + ": " + problem.detail();
         String hint = problem.hint().orElseThrow();
         if (problem.isError()) {
-            throw new RemoteException(text, false).advising(NextStep.manual(hint));
+            throw new RemoteException(text, /* retryable= */ false).advising(NextStep.manual(hint));
         }
         context.progress("warning: " + text + " " + hint);
     }

@@ -14,7 +14,13 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Gives the run that is under way time to end, because an update of a job stops its tasks. A run that hangs must not block its fix. */
+/**
+ * Waits for the current run of a scheduled job to end before the job is updated, because an update stops the job's
+ * tasks. If the run outlasts the service's {@code wait}, the step only warns. A run that hangs must not block the
+ * update that fixes it.
+ *
+ * @param spec holds only the service's {@code wait}
+ */
 public record AwaitScheduledRun(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     @Override

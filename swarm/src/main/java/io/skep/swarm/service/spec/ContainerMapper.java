@@ -37,12 +37,13 @@ final class ContainerMapper {
         }
         if (spec.entries().containsKey("env")) {
             List<String> lines = new ArrayList<>();
-            // A name without "=" is read as an empty value, and stays as it is.
-            List<String> former = ObservedValues.texts(container.path("Env"));
+            // The engine may hold a bare NAME without "=", which skep reads as an empty value. Keep that form, because
+            // writing "NAME=" would change the task template.
+            List<String> existing = ObservedValues.texts(container.path("Env"));
             service.env()
                     .require()
                     .forEach((name, text) ->
-                            lines.add(text.isEmpty() && former.contains(name) ? name : name + "=" + text));
+                            lines.add(text.isEmpty() && existing.contains(name) ? name : name + "=" + text));
             DocumentWriter.putList(container, "Env", lines);
         }
         writeMounts(container, spec);
@@ -83,6 +84,7 @@ final class ContainerMapper {
         return new Entries(env);
     }
 
+    /** Removes the image's digest, unless {@code reference}, the image in the spec, has a digest too. */
     private static String withoutDigest(String image, String reference) {
         int at = image.indexOf('@');
         return at < 0 || reference.contains("@") ? image : image.substring(0, at);

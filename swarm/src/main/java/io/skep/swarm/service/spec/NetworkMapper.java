@@ -40,7 +40,8 @@ final class NetworkMapper {
      * block for a network, any aliases that another tool set are kept.
      *
      * @param ids the network IDs, by reference in the spec
-     * @param deposedIds the IDs of deposed networks, which stay attached until every service is on their replacements
+     * @param deposedIds the IDs of deposed networks: old networks that are being replaced and still exist. They stay
+     *     attached until every service is on their replacements.
      */
     static void write(ObjectNode task, Entries values, Map<String, String> ids, Set<String> deposedIds) {
         ServiceSpec spec = ServiceSpec.of(values);

@@ -16,7 +16,13 @@ final class ScheduleMapper {
 
     private ScheduleMapper() {}
 
-    /** Makes a document idle if the spec has a schedule, and an ordinary service otherwise. Call this after all other writers. */
+    /**
+     * Writes the spec's schedule into the document's labels, and makes the job idle so that the update does not run it.
+     * A replicated job is idle with zero completions, and a global job with a constraint that no node meets. If the
+     * spec has no schedule, removes those labels and that constraint.
+     *
+     * <p>Call this after all other writers, because it overrides their replica count and constraints.
+     */
     static void write(ObjectNode document, Entries values) {
         ServiceSpec spec = ServiceSpec.of(values);
         ObjectNode labels = document.withObjectProperty("Labels");
@@ -41,7 +47,11 @@ final class ScheduleMapper {
         }
     }
 
-    /** Adds the schedule to the values, and returns the document as it would be without one, whether or not a run is under way. */
+    /**
+     * Adds the schedule to the values, and returns the document with the effects of {@link #write} on its constraints
+     * and completions undone. The result is the same whether the job is idle or running, so a run is not reported as
+     * drift.
+     */
     static JsonNode read(JsonNode document, ServiceSpec reference, ObservedValues values) {
         JsonNode labels = document.path("Labels");
         if (!labels.has(JobLabels.SCHEDULE)) {

@@ -94,6 +94,8 @@ public final class ServiceDocument {
     /**
      * Reads a service's observed state from an engine's document, using the spec's attribute names.
      *
+     * @param reference the spec that the result is compared with. Equivalent values are spelled as in this spec, so
+     *     that they cause no difference.
      * @param networkNames the network names, by ID
      * @param contentReferences the spec's references to secrets and configs, by ID
      */
@@ -231,7 +233,10 @@ public final class ServiceDocument {
         return values;
     }
 
-    /** The engine omits a period of zero and monitors for its default instead, so an omitted period stands for both. */
+    /**
+     * Returns the observed {@code monitor} period. The engine omits a period of zero and uses its default instead, so a
+     * missing period can mean either. It is read as zero if the spec says zero, and as the default otherwise.
+     */
     private static Value monitor(long nanos, Entries reference) {
         boolean omitted = nanos == 0 && Durations.nanos(reference, "monitor").orElse(-1L) != 0;
         return Durations.toValue(omitted ? DEFAULT_MONITOR.toNanos() : nanos, reference, "monitor");

@@ -19,9 +19,9 @@ import java.util.Optional;
 public final class ServiceSchema {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type INTEGER = new Type.Number(true);
+    private static final Type INTEGER = new Type.Number(/* whole= */ true);
     private static final Type DURATION = new Type.Duration();
-    private static final Type TEXTS = new Type.ListOf(TEXT, true);
+    private static final Type TEXTS = new Type.ListOf(TEXT, /* ordered= */ true);
     private static final Value NO_ITEMS = Values.texts(List.of());
 
     /** The attributes that each map to a single field of the Engine API's service spec. */
@@ -32,10 +32,10 @@ public final class ServiceSchema {
                     .neededToPlan(),
             defaulted(
                     "aliases",
-                    new Type.ListOf(TEXT, false),
+                    new Type.ListOf(TEXT, /* ordered= */ false),
                     NO_ITEMS,
                     "Additional DNS names of the service on this network."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
+            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the network's driver."));
 
     static final Schema PORT = Schema.of(
             required("target", INTEGER, "The port the container listens on."),
@@ -80,7 +80,7 @@ public final class ServiceSchema {
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
+            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
 
     public static final Schema SCHEMA = Schema.of(
                     required("image", TEXT, "The container image."),
@@ -94,7 +94,7 @@ public final class ServiceSchema {
                             new Type.Bool(),
                             Values.bool(true),
                             "Whether to send the registry credentials from Docker's config to the swarm."),
-                    defaulted("env", new Type.MapOf(TEXT, false), Entries.NONE, "Environment variables."),
+                    defaulted("env", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Environment variables."),
                     defaulted(
                                     "mode",
                                     oneOf("replicated", "global", "replicated-job", "global-job"),
@@ -114,7 +114,7 @@ public final class ServiceSchema {
                             "The schedule's time zone, such as \"Europe/Berlin\". Default: \"UTC\"."),
                     defaulted(
                             "networks",
-                            new Type.ListOf(new Type.Reference(Kinds.NETWORK), false),
+                            new Type.ListOf(new Type.Reference(Kinds.NETWORK), /* ordered= */ false),
                             NO_ITEMS,
                             "The networks to attach."),
                     defaulted(
@@ -122,44 +122,44 @@ public final class ServiceSchema {
                             oneOf("vip", "dnsrr"),
                             Values.text("vip"),
                             "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
-                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the service."),
+                    defaulted("labels", new Type.MapOf(TEXT, /* shared= */ true), Entries.NONE, "Labels of the service."),
                     defaulted(
                             "wait",
                             DURATION,
                             Values.text("5m"),
                             "How long apply waits for a rollout that makes no progress."))
             .withAttributes(FIELDS.attributesOf(""))
-            .withBlock("port", false, true, PORT)
-            .withBlock("mount", false, true, MountFields.SCHEMA)
-            .withBlock("network", false, true, NETWORK)
-            .withBlock("secret", false, true, SECRET_FILE)
-            .withBlock("config", false, true, fileSchema(Kinds.CONFIG, "/NAME"))
-            .withBlock("update", false, false, rolloutSchema("5s", "pause", "continue", "rollback"))
-            .withBlock("rollback", false, false, rolloutSchema("5s", "pause", "continue"))
-            .withBlock("restart", false, false, RESTART)
-            .withBlock("health", false, false, HEALTH.withAttributes(FIELDS.attributesOf("health")))
-            .withBlock("dns", false, false, blockSchema("dns"))
+            .withBlock("port", /* required= */ false, /* repeated= */ true, PORT)
+            .withBlock("mount", /* required= */ false, /* repeated= */ true, MountFields.SCHEMA)
+            .withBlock("network", /* required= */ false, /* repeated= */ true, NETWORK)
+            .withBlock("secret", /* required= */ false, /* repeated= */ true, SECRET_FILE)
+            .withBlock("config", /* required= */ false, /* repeated= */ true, fileSchema(Kinds.CONFIG, "/NAME"))
+            .withBlock("update", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue", "rollback"))
+            .withBlock("rollback", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue"))
+            .withBlock("restart", /* required= */ false, /* repeated= */ false, RESTART)
+            .withBlock("health", /* required= */ false, /* repeated= */ false, HEALTH.withAttributes(FIELDS.attributesOf("health")))
+            .withBlock("dns", /* required= */ false, /* repeated= */ false, blockSchema("dns"))
             .withBlock(
                     "resources",
-                    false,
-                    false,
+                    /* required= */ false,
+                    /* repeated= */ false,
                     Schema.EMPTY
-                            .withBlock("limits", false, false, blockSchema("resources.limits"))
-                            .withBlock("reservations", false, false, blockSchema("resources.reservations")))
+                            .withBlock("limits", /* required= */ false, /* repeated= */ false, blockSchema("resources.limits"))
+                            .withBlock("reservations", /* required= */ false, /* repeated= */ false, blockSchema("resources.reservations")))
             .withBlock(
                     "privileges",
-                    false,
-                    false,
+                    /* required= */ false,
+                    /* repeated= */ false,
                     blockSchema("privileges")
-                            .withBlock("seccomp", false, false, blockSchema("privileges.seccomp"))
-                            .withBlock("selinux", false, false, blockSchema("privileges.selinux"))
+                            .withBlock("seccomp", /* required= */ false, /* repeated= */ false, blockSchema("privileges.seccomp"))
+                            .withBlock("selinux", /* required= */ false, /* repeated= */ false, blockSchema("privileges.selinux"))
                             .withBlock(
                                     "credential_spec",
-                                    false,
-                                    false,
+                                    /* required= */ false,
+                                    /* repeated= */ false,
                                     blockSchema("privileges.credential_spec")
                                             .withAttributes(List.of(FileMapper.CREDENTIAL_CONFIG))))
-            .withBlock("log", false, false, LOG);
+            .withBlock("log", /* required= */ false, /* repeated= */ false, LOG);
 
     /**
      * The {@code update} block of a stack. It monitors for longer than Swarm does, because many Compose files have no health
@@ -195,7 +195,10 @@ public final class ServiceSchema {
         return Optional.ofNullable(BLOCK_POINTERS.get(attribute)).or(() -> FIELDS.pointerOf(attribute));
     }
 
-    /** Returns whether the swarm changes an attribute or block without touching tasks, as it does outside their template. */
+    /**
+     * Returns whether the swarm can change an attribute or block without replacing tasks. That is the case for
+     * everything outside the task template and the endpoint.
+     */
     public static boolean leavesTasksAlone(String attribute) {
         return pointerOf(attribute)
                 .map(pointer -> !pointer.startsWith("/TaskTemplate/") && !pointer.startsWith("/EndpointSpec/"))
@@ -220,7 +223,7 @@ public final class ServiceSchema {
                         "monitor", DURATION, Values.text(monitor), "How long each new task is monitored for failure."),
                 defaulted(
                         "max_failure_ratio",
-                        new Type.Number(false),
+                        new Type.Number(/* whole= */ false),
                         Values.number(0),
                         "The fraction of tasks that may fail."),
                 defaulted(

@@ -24,8 +24,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The fields of a service that code asks about. The others only pass through {@link ServiceDocument}. A {@code raw} component
- * holds a field as it is, to tell whether it is sensitive or what it depends on.
+ * A typed view of a service's spec, with the fields that skep's own logic reads. All other fields are only copied to
+ * and from the engine by {@link ServiceDocument}.
+ *
+ * <p>A {@code raw} component holds a field unconverted, so that a caller can see whether it is sensitive or what it
+ * depends on. A {@code given} component may be unknown. The method without that prefix, such as {@link #mode}, returns
+ * what a plan should assume.
+ *
+ * @param plainNetworks the {@code networks} attribute, which lists networks without aliases or options
+ * @param attachments the {@code network} blocks
  */
 public record ServiceSpec(
         MaybeKnown<String> image,
@@ -96,7 +103,10 @@ public record ServiceSpec(
             return mode.is("host");
         }
 
-        /** The engine keeps host-mode ports in a map by target and protocol, so it publishes only the last of such ports. */
+        /**
+         * Returns whether both ports are in host mode and have the same target and protocol. The engine keeps host-mode
+         * ports in a map with that key, so it publishes only the last of them.
+         */
         public boolean sharesHostTargetWith(Port other) {
             return isHostMode()
                     && other.isHostMode()
@@ -186,7 +196,7 @@ public record ServiceSpec(
         return givenMode.known().orElse(ServiceMode.REPLICATED);
     }
 
-    /** Returns the constraints that are known. Others can only narrow the nodes further. */
+    /** Returns the constraints that are known at plan time. An unknown constraint can only rule out more nodes. */
     public List<String> constraints() {
         return givenConstraints.known();
     }

@@ -43,7 +43,12 @@ final class BlockDraft {
         this.stack = stack;
     }
 
-    /** Sets an attribute to the value of a Compose key. */
+    /**
+     * Sets an attribute to the value of a Compose key.
+     *
+     * @param name the attribute's name in the block
+     * @param key the Compose key for messages, relative to this draft's path
+     */
     BlockDraft put(String name, Value value, String key, SourceRange keyLocation) {
         Optional<Attribute> attribute = schema.attribute(name);
         if (attribute.isEmpty()) {

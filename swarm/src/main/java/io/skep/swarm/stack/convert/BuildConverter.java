@@ -20,10 +20,13 @@ final class BuildConverter {
     private static final Set<String> CONVERTED =
             Set.of("context", "dockerfile", "args", "secrets", "target", "platforms");
 
-    /** The keys that leave the image as it is. Ignoring any other key would build something else than the file asks for. */
+    /**
+     * The keys that are ignored with a warning, because the image works the same without them. A key in none of these
+     * sets is an error, because ignoring it would build a different image than the file asks for.
+     */
     private static final Set<String> IGNORABLE = Set.of("labels", "no_cache", "provenance", "pull", "sbom", "tags");
 
-    /** The keys that only make a build faster. */
+    /** The keys that are ignored silently, because they only make a build faster. */
     private static final Set<String> HARMLESS = Set.of("cache_from", "cache_to");
 
     private BuildConverter() {}
@@ -71,7 +74,7 @@ final class BuildConverter {
                 .with(ImageSchema.PRELOAD, stack.buildPreload());
     }
 
-    /** A secret's ID in the build is its {@code target}, or else its name. */
+    /** Returns the build's secrets by their ID in the build, which is a secret's {@code target} or else its name. */
     private static Entries secrets(ComposeService service, Mapping build) {
         Map<String, Value> values = new TreeMap<>();
         for (YamlNode item : build.items("secrets")) {

@@ -22,7 +22,11 @@ import java.util.function.UnaryOperator;
  */
 record ComposeService(String name, Mapping definition, BlockDraft draft, StackModel stack) {
 
-    /** Copies a scalar key of a mapping to an attribute of a block. Does nothing if the key is absent. */
+    /**
+     * Copies a scalar key of a mapping to an attribute of a block. Does nothing if the key is absent.
+     *
+     * @param path how messages name the key, such as {@code deploy.replicas}
+     */
     static void copyScalar(Mapping source, String key, String path, BlockDraft target, String attribute) {
         source.text(key).ifPresent(text -> target.put(attribute, Values.text(text), path, source.keyRange(key)));
     }
@@ -53,7 +57,12 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
         }
     }
 
-    /** Applies a function to a text or, if the text is unknown until apply, an expression that does the same to {@code %s}. */
+    /**
+     * Transforms a text now or, if it contains a value that is unknown until apply, arranges for the apply to do so.
+     *
+     * @param function the transformation for a known text
+     * @param expression the same transformation in the topology language, with {@code %s} in place of the text
+     */
     String convertText(String text, UnaryOperator<String> function, String expression) {
         UnknownMarks unknowns = stack.variables().unknowns();
         return unknowns.variableIn(text).isEmpty() ? function.apply(text) : unknowns.compute(expression, text);
@@ -79,11 +88,12 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
         stack.unsupportedKeys().report(path(key), reason, location);
     }
 
-    /** Reports those keys of the mapping under a key that have a reason. */
+    /** Reports each key of {@code mapping} that {@code reasonsByKey} lists. The mapping is the value of {@code key}. */
     void reportUnsupported(String key, Mapping mapping, Map<String, String> reasonsByKey) {
         stack.unsupportedKeys().report(path(key), mapping, reasonsByKey);
     }
 
+    /** Returns the reporter for places where skep behaves differently from {@code docker stack deploy}. */
     DeployDifferences differences() {
         return stack.reader().differences();
     }

@@ -53,6 +53,7 @@ final class ContainerConverter {
         UnknownMarks unknowns = service.stack().variables().unknowns();
         service.definition().get(key).ifPresent(value -> {
             String line = YamlNode.text(value).orElse("");
+            // A command line with a value that is unknown until apply can be split into words only during the apply.
             if (unknowns.variableIn(line).isPresent() && ShellWords.split(line).isPresent()) {
                 Value words = Values.text(unknowns.compute(ShellWords.EXPRESSION, line));
                 service.draft().put(attribute, words, key, service.location(key));
@@ -116,6 +117,7 @@ final class ContainerConverter {
      */
     private static void convertExtraHosts(ComposeService service) {
         service.definition().get("extra_hosts").ifPresent(value -> {
+            // Remove the brackets around an IPv6 address.
             List<String> hosts = YamlNode.texts(ComposeMerger.toHostList(value)).stream()
                     .map(host -> service.convertText(
                             host,
@@ -241,7 +243,7 @@ final class ContainerConverter {
                     .readEnvFile(
                             YamlNode.text(file).orElse(""),
                             ComposeReader.EnvFormat.INTERPOLATION,
-                            true,
+                            /* required= */ true,
                             service.stack().variables(),
                             _ -> Optional.empty(),
                             file.range())

@@ -17,8 +17,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Converts {@code depends_on} to the order in which an apply changes a stack's services. A service waits for a job that
- * must complete and for a service that must be healthy. A job has few attempts, so it waits for all that it names.
+ * Converts {@code depends_on} to the order in which an apply changes a stack's services.
+ *
+ * <p>A service waits only for dependencies that must complete or be healthy. It does not wait for one that must merely
+ * have started, because the swarm restarts a failing service until it works. A job waits for all its dependencies,
+ * because it has only a few attempts.
+ *
+ * @param services the {@code services} section of the Compose file
  */
 record DependsOnConverter(Mapping services) {
 
@@ -30,8 +35,10 @@ record DependsOnConverter(Mapping services) {
     private record Dependency(String service, String condition, boolean required, SourceRange location) {}
 
     /**
-     * Returns the services to wait for, and reports the entries that cannot work. What a dependency waits for is
-     * included, because a dependency without changes orders nothing.
+     * Returns the services to wait for, and reports the entries that cannot work.
+     *
+     * <p>The result includes indirect dependencies. Suppose that A depends on B, and B on C. If the plan does not
+     * change B, then B has no steps to wait for, so A must wait for C directly.
      */
     static SortedSet<Address> convert(ComposeService service) {
         DependsOnConverter converter =
@@ -83,7 +90,7 @@ record DependsOnConverter(Mapping services) {
                 .toList();
     }
 
-    /** A service whose dependency has not started yet is restarted until it has, so that order needs no warning. */
+    /** Returns whether the named service waits for this dependency, by the rules in the class comment. */
     private boolean isAwaited(String name, Dependency dependency) {
         return reasonToIgnore(dependency).isEmpty()
                 && (isJob(name) || !dependency.condition().equals(STARTED));

@@ -135,7 +135,7 @@ final class DeployConverter {
         convertAmount(service, limits, "cpus", "limits", "cpus", "cpus");
         convertAmount(service, limits, "memory", "limits", "memory", "mem_limit");
         convertAmount(service, limits, "pids", "limits", "pids", "pids_limit");
-        convertAmount(service, reservations, "cpus", "reservations", "cpus", "");
+        convertAmount(service, reservations, "cpus", "reservations", "cpus", /* legacyKey= */ "");
         convertAmount(service, reservations, "memory", "reservations", "memory", "mem_reservation");
         convertGenericResources(service, reservations);
         if (reservations.has("devices")) {
@@ -144,6 +144,13 @@ final class DeployConverter {
         }
     }
 
+    /**
+     * Copies one limit or reservation into the {@code resources} block.
+     *
+     * @param block {@code limits} or {@code reservations}
+     * @param legacyKey the older service-level key to use if {@code source} lacks {@code key}, or an empty string if
+     *     there is none. A negative value of that key is skipped.
+     */
     private static void convertAmount(
             ComposeService service, Mapping source, String key, String block, String attribute, String legacyKey) {
         if (source.text(key).isPresent()) {

@@ -60,6 +60,10 @@ final class EnvironmentConverter {
         value.ifPresentOrElse(found -> environment.put(name, found), () -> environment.remove(name));
     }
 
+    /**
+     * Warns if a stack with several Compose files gives this variable another value than {@code docker stack deploy}
+     * would. Call this before the new value is stored.
+     */
     private void warnIfMergedDifferently(String name, Optional<Value> value, SourceRange location) {
         SourceRange file = envFileLocations.get(name);
         if (file != null
@@ -107,6 +111,8 @@ final class EnvironmentConverter {
                         location)
                 .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
                     warnIfEmpty(name, text, location);
+                    // A bare name inherits the stack's variable. Otherwise the file's text is used, as a secret if the
+                    // stack lists the name as sensitive.
                     Optional<Value> inherited =
                             parsed.inheritedNames().contains(name) ? variables.value(name) : Optional.empty();
                     Optional<Value> secret = inherited.isEmpty() && !text.isEmpty() && sensitiveNames.contains(name)

@@ -71,6 +71,7 @@ final class NetworksConverter {
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
                 unsupportedKeys.report(path + ".ipam.config", pool, UNSUPPORTED_POOL_KEYS);
+                // The first pool goes into the network block's own attributes. Each further one is a pool block.
                 if (index == 0) {
                     convertPool(pool, draft);
                 } else {

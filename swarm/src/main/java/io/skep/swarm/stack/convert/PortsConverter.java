@@ -31,7 +31,8 @@ public final class PortsConverter {
     /**
      * One port; {@code published} is 0 if the swarm chooses it.
      *
-     * @param exposure present if the port's entry limits it to one address
+     * @param exposure the warning to report if the Compose file binds the port to one address, because a swarm
+     *     publishes it on all addresses
      */
     private record Port(
             int published, int target, String protocol, String mode, SourceRange location, Optional<Reason> exposure) {
@@ -69,6 +70,7 @@ public final class PortsConverter {
         for (YamlNode entry : service.definition().items("ports")) {
             for (Port port : expand(service, entry)) {
                 Port existing = ports.get(port.key());
+                // If several Compose files publish the same port, the later file wins.
                 if (existing == null || !differences.isInLaterFile(existing.location(), port.location())) {
                     ports.put(port.key(), port);
                 }

@@ -27,6 +27,7 @@ final class SecurityConverter {
         for (YamlNode item : service.definition().items(KEY)) {
             SourceRange location = item.range();
             SecurityOption option = SecurityOption.parse(YamlNode.text(item).orElse(""));
+            // Each method converts its option and returns whether a swarm supports it.
             boolean supported = switch (option.name()) {
                 case "no-new-privileges" -> convertNoNewPrivileges(service, option.value(), location);
                 case "apparmor" -> convertAppArmor(service, option.value(), location);

@@ -47,7 +47,10 @@ public final class ServiceKeys {
             "userns_mode",
             "uts");
 
-    /** The keys that change nothing in a swarm. {@link ContainerNames} reports the names that a stack depends on. */
+    /**
+     * The keys that are ignored silently, because they change nothing in a swarm. If the stack relies on a name from
+     * one of them, {@link ContainerNames} reports that.
+     */
     private static final Set<String> HARMLESS = Set.of("attach", "container_name", "develop", "expose", "links");
 
     private static final Map<String, Reason> UNSUPPORTED = unsupportedReasons();
@@ -174,8 +177,8 @@ public final class ServiceKeys {
     }
 
     /**
-     * Ignoring {@code restart} is harmless if the service is a job or has a {@code restart_policy} condition, which
-     * {@code docker compose} prefers too.
+     * Returns why ignoring {@code restart} matters, or empty if it does not. It does not matter for a job, or for a
+     * service with a {@code restart_policy} condition, which overrides {@code restart} in {@code docker compose} too.
      */
     private static Optional<Reason> restartReason(Mapping service) {
         Mapping deploy = service.mapping("deploy");

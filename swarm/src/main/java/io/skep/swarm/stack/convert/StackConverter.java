@@ -101,7 +101,10 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
         });
     }
 
-    /** The swarm does not get a secret that only builds use, because the managers would store it. */
+    /**
+     * Returns whether a build uses the secret and no service mounts it. Such a secret is not created in the swarm, so
+     * that the managers do not store it needlessly.
+     */
     private boolean isOnlyForBuilds(String secret) {
         Mapping services = stack.model().mapping("services");
         List<Mapping> all =
@@ -172,7 +175,8 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
     }
 
     private Resource convertImage(ComposeService service) {
-        // Nodes wait for their images, so an image must not wait for what the stack needs in the swarm.
+        // Of the stack's dependencies, the image keeps only the archives. Nodes wait for their images, so an image that
+        // waited for something in the swarm would form a cycle.
         SortedSet<Address> dependencies = new TreeSet<>(stackBlock.dependencies());
         dependencies.removeIf(dependency -> !dependency.is(Kinds.ARCHIVE));
         Entries body = BuildConverter.convert(service, spec, directory.isEmpty() ? "." : directory);

@@ -30,7 +30,7 @@ public final class UnsupportedKeys {
             this(type, text, List.of());
         }
 
-        /** Creates the reason for a key whose loss endangers nothing. */
+        /** Creates the reason for a key that is safe to ignore, and so gets only the general warning. */
         static Reason notice(String text) {
             return new Reason(StackWarnings.KEY_IGNORED, text);
         }
@@ -38,6 +38,7 @@ public final class UnsupportedKeys {
 
     private final boolean strict;
     private final Diagnostics diagnostics;
+    /** For each reason, the recorded keys with their locations. */
     private final Map<Reason, SequencedMap<String, SourceRange>> places = new LinkedHashMap<>();
 
     public UnsupportedKeys(boolean strict, Diagnostics diagnostics) {
@@ -54,13 +55,13 @@ public final class UnsupportedKeys {
         places.computeIfAbsent(reason, _ -> new LinkedHashMap<>()).putIfAbsent("\"" + path + "\"", location);
     }
 
-    /** Records a key whose loss endangers nothing. */
+    /** Records a key that is safe to ignore, with a {@link Reason#notice}. */
     void report(String path, String reason, SourceRange location) {
         report(path, Reason.notice(reason), location);
     }
 
     /**
-     * Records those keys of a mapping that have a reason, and whose loss endangers nothing.
+     * Records a {@link Reason#notice} for each key of the mapping that {@code reasonsByKey} lists.
      *
      * @param path the mapping's path in the file
      */
@@ -73,7 +74,7 @@ public final class UnsupportedKeys {
         });
     }
 
-    /** Adds a diagnostic for each recorded reason. It names all the keys, and shows the first. */
+    /** Adds one diagnostic for each recorded reason. It names all the keys, and points at the first key's location. */
     void flush() {
         places.forEach((reason, keys) -> {
             String detail = String.join(", ", keys.keySet()) + ": " + reason.text();

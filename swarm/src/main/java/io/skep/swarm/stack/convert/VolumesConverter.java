@@ -195,9 +195,9 @@ final class VolumesConverter {
     }
 
     /**
-     * Converts {@code tmpfs}, and {@code shm_size}, which a swarm can set in no other way, to tmpfs mounts.
-     * Must be called after the other mounts are converted, because one of them may be {@code
-     * /dev/shm}.
+     * Converts {@code tmpfs} and {@code shm_size} to tmpfs mounts. A mount at {@code /dev/shm} is a swarm's only way to
+     * set the size of shared memory. Call this after the other mounts are converted, because an explicit mount at that
+     * path takes precedence.
      */
     static void convertTmpfs(ComposeService service) {
         service.definition().items("tmpfs").forEach(item -> convertTmpfsEntry(service, item));
