@@ -61,10 +61,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
 
     private static final Schema SCHEMA = Schema.of(
             Attribute.optional(
-                    IMAGES, new Type.MapOf(new Type.Text(), false), "The name of each image, by its address."),
+                    IMAGES, new Type.MapOf(new Type.Text(), /* shared= */ false), "The name of each image, by its address."),
             Attribute.optional(
                     ARCHITECTURES,
-                    new Type.MapOf(new Type.ListOf(new Type.Text(), false), false),
+                    new Type.MapOf(new Type.ListOf(new Type.Text(), /* ordered= */ false), /* shared= */ false),
                     "The architectures to which the services limit an image. Other nodes do not get it."));
 
     private static final SpecReader<NodeImages> READER = SpecReader.of(NodeImages.class, SCHEMA);
@@ -73,6 +73,9 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * The spec. Each map's keys are the addresses of images.
      *
      * @param images all images, including those whose names are not known yet
+     * @param names the same attribute, read as the images' names as far as they are known
+     * @param architectures the architectures to which an image's services are limited; missing or
+     *     empty if any will do
      */
     record NodeImages(
             Entries images,
@@ -101,7 +104,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         CommandResult result = context.connectReadOnly(host.host()).query(Command.readOnly("uname", "-m"));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.label() + ": `uname -m` failed: " + result.stderr().strip(), false);
+                    host.label() + ": `uname -m` failed: " + result.stderr().strip(), /* retryable= */ false);
         }
         return Platform.parse("linux/" + result.stdout().strip());
     }
@@ -125,7 +128,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return new Heading(70, "Images", "sets of node images");
     }
 
-    /** The copy derives its own from its services. */
+    /**
+     * A rehearsal does not copy this resource, because the copied services imply their own node
+     * images.
+     */
     @Override
     public boolean isCopied(CopyContext copy) {
         return false;
@@ -154,6 +160,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
             NodeImages spec = NodeImages.of(target.spec());
             SortedMap<String, String> images = new TreeMap<>();
             for (Map.Entry<String, String> image : spec.names().known().entrySet()) {
+                // An image that the node does not need counts as present. Otherwise every plan
+                // would copy it again.
                 if (present.contains(new ImageName(image.getValue()))
                         || spec.isKeptOff(image.getKey(), platformOf(context, target.address()))) {
                     images.put(image.getKey(), image.getValue());
@@ -165,7 +173,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         }
     }
 
-    /** Refuses an image that the node cannot run. For a host that cannot be asked yet, {@link CopyImages} does. */
+    /**
+     * Refuses an image whose architecture the node cannot run. If the host cannot be queried yet,
+     * {@link CopyImages} makes this check during the apply.
+     */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
@@ -193,13 +204,19 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return new PinnedSpec(Entries.NONE, errors);
     }
 
-    /** A service outlives the nodes that hold its image, and a node outlives its images. */
+    /**
+     * Returns false: services that depend on a node's images need not be replaced when those images
+     * are.
+     */
     @Override
     public boolean replacesDependents() {
         return false;
     }
 
-    /** It depends only on its host, its engine and its images. */
+    /**
+     * Any dependency's replacement replaces this resource: it depends only on its host, its engine
+     * and its images.
+     */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.REPLACED;
@@ -228,7 +245,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return Map.of("CopyImages", CopyImages.class, "RemoveNodeImages", RemoveNodeImages.class);
     }
 
-    /** The platform that each image will have. An image leaves it in the refresh cache for the nodes to check. */
+    /**
+     * The platform that each image will be built for. Each image resource stores its entry in the
+     * refresh cache, and {@code pin} compares that entry with the node's platform.
+     */
     record PlannedPlatforms(Map<Address, Platform> byImage) {
         static PlannedPlatforms of(ReadContext context) {
             return context.cache()
@@ -237,8 +257,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     }
 
     /**
-     * Copies the images that a node is missing. A node also gets the earlier builds that a service still runs or would roll
-     * back to, as far as an engine has them.
+     * Copies the images that a node is missing. The node also gets each earlier build that a
+     * service still runs or would roll back to, if some engine still has that build.
      */
     record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost {
         @Override
@@ -251,7 +271,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
             return true;
         }
 
-        /** The node loses the older builds that no service needs. */
+        /** The step also removes from the node the older builds that no service needs. */
         @Override
         public List<Effect> effects(PlanContext context) {
             return List.of(new Effect.RemovesObject(address));
@@ -281,6 +301,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                     if (!present.contains(name)
                             || (name.equals(current) && !ImageSource.isUsable(engine, name, image.platform()))) {
                         ImageSearch search = ImageSearch.run(context, name, image);
+                        // The current build must be found. An earlier build that no engine has is
+                        // skipped.
                         if (name.equals(current) || search.source().isPresent()) {
                             search.require(name).copyTo(context, engine);
                         }

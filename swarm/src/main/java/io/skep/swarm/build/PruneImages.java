@@ -14,8 +14,8 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 
 /**
- * Removes the older builds of a service's image from the nodes. It follows the rollout, because until then the swarm may
- * still roll back to one of them.
+ * Removes the older builds of a service's image from the nodes. This step runs after the service's
+ * rollout, because until then the swarm may still roll back to an older build.
  */
 public record PruneImages(Address address, Entries spec) implements ObjectStep {
 
@@ -48,7 +48,8 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
             throws InterruptedException {
         for (EngineLocation node : NodeImagesType.locations(context)) {
             try {
-                // Fails at once for a host that is down, whereas a connection for writing waits for it to boot.
+                // Probe with a read-only request, which fails at once if the host is down. The
+                // writable connection below would wait for the host to boot.
                 node.reader(context).version();
                 new ImagePruner(context, node.api(context)).prune(repository, retained);
             } catch (RemoteException e) {

@@ -18,7 +18,11 @@ import io.skep.swarm.node.membership.LeaveSwarm;
 import java.util.List;
 import java.util.Optional;
 
-/** Records the swarm as an {@link AbandonedSwarm}, after which its machines may be deleted in any order. It changes no host. */
+/**
+ * Records the swarm as an {@link AbandonedSwarm}, for a destroy that deletes all of the swarm's
+ * machines. The machines may then be deleted in any order, without regard to the quorum. This step
+ * itself changes no host.
+ */
 public record AbandonSwarm(Address address) implements ClusterStep {
 
     @Override
@@ -26,7 +30,10 @@ public record AbandonSwarm(Address address) implements ClusterStep {
         return "End the swarm with its machines";
     }
 
-    /** There is no way back from this step, although the machines go only afterward. */
+    /**
+     * Counts as the loss of the swarm, because the step cannot be undone, although later steps
+     * delete the machines.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         return List.of(new Effect.ErasesData(address, LossKind.SWARM));
@@ -46,11 +53,15 @@ public record AbandonSwarm(Address address) implements ClusterStep {
         return DissolveSwarm.NO_SWARM.overlaidWith(new AbandonedSwarm(id.get(), hosts).toOutputs());
     }
 
+    /**
+     * Fails if the swarm has a service or a node that this state does not manage. The result has no
+     * meaning.
+     */
     private static boolean requireOnlyOwn(ApplyContext context, EngineApi manager)
             throws RemoteException, InterruptedException {
         LeaveSwarm.requireOnlyManagedServices(context, manager);
         if (SwarmTeardown.hasOtherNodes(context, manager)) {
-            throw new RemoteException("Cannot end the swarm: a node has joined it since the plan was made", false)
+            throw new RemoteException("Cannot end the swarm: a node has joined it since the plan was made", /* retryable= */ false)
                     .advising(NextStep.manual("Run the command again, which removes the nodes one at a time."));
         }
         return true;

@@ -24,8 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Dissolves a swarm whose first manager was initialized but never added to the state as a node. Does nothing if every
- * node has already left, or if that host is gone or belongs to another swarm.
+ * Dissolves a swarm that removing the nodes has not ended, and clears the swarm's outputs.
+ *
+ * <p>Normally the swarm ends when its last node leaves. But if a run initialized the swarm and was
+ * interrupted before it stored the first node, the state has no node to remove. This step then
+ * makes the first manager leave. It changes no host if that manager has already left, is gone, or
+ * belongs to another swarm.
  */
 public record DissolveSwarm(Address address) implements ClusterStep {
 
@@ -81,8 +85,8 @@ public record DissolveSwarm(Address address) implements ClusterStep {
                     "Cannot dissolve the swarm on " + host.label() + ": it still has " + nodeCount
                             + " nodes and " + serviceCount
                             + " services. Remove them first with `docker node rm` and `docker service rm`",
-                    false);
+                    /* retryable= */ false);
         }
-        engine.leaveSwarm(true);
+        engine.leaveSwarm(/* force= */ true);
     }
 }

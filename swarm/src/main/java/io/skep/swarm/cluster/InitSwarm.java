@@ -49,10 +49,12 @@ public record InitSwarm(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, host);
         Membership before = Membership.of(engine);
+        // A host that is a manager, or is becoming one, may be left from an interrupted run of this
+        // step. The check of the labels below tells whether its swarm belongs to this state.
         if (before.isInactive()) {
             initialize(context, engine);
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
-            throw new RemoteException(Autolock.lockedMessage(host), false).advising(Autolock.UNLOCK_STEPS);
+            throw new RemoteException(Autolock.lockedMessage(host), /* retryable= */ false).advising(Autolock.UNLOCK_STEPS);
         } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
             throw alreadyInSwarmError(
                     context, before, "is already in a swarm (" + before.state() + ") " + before.error());
@@ -93,7 +95,7 @@ public record InitSwarm(
 
     private RemoteException alreadyInSwarmError(ApplyContext context, Membership membership, String reason)
             throws RemoteException, InterruptedException {
-        return new RemoteException(host.label() + " " + reason.strip(), false)
+        return new RemoteException(host.label() + " " + reason.strip(), /* retryable= */ false)
                 .advising(SwarmDirectory.stepsToLeave(context, host, membership));
     }
 
@@ -111,7 +113,7 @@ public record InitSwarm(
                                     + " overlaps the host's route to " + route.destination() + " (" + route.line()
                                     + "). Nodes would no longer reach that network, and the pool cannot"
                                     + " be changed after the swarm is initialized. Choose another pool",
-                            false);
+                            /* retryable= */ false);
                 }
             }
         }

@@ -26,7 +26,10 @@ public final class NewUnlockKey implements PlanCheck {
                 .toList();
     }
 
-    /** Returns the reminder for an apply that ran these steps, even if one of them failed after making the key. */
+    /**
+     * Returns the reminder to print after an apply. It is enough that a step of the swarm has
+     * started, because a step that failed may already have created the key.
+     */
     public static List<Diagnostic> afterApply(Plan plan, List<String> startedSteps) {
         boolean started = plan.steps().stream()
                 .anyMatch(step -> step.step().address().equals(Cluster.ADDRESS) && startedSteps.contains(step.id()));
@@ -38,6 +41,10 @@ public final class NewUnlockKey implements PlanCheck {
                 .toList();
     }
 
+    /**
+     * Returns how a change produces a new unlock key, as a phrase for messages, or empty if it
+     * produces none.
+     */
     private static Optional<String> effect(Change change) {
         if (change instanceof Change.Create create
                 && SwarmSpec.of(create.after()).autolock().known().orElse(false)) {
@@ -51,6 +58,8 @@ public final class NewUnlockKey implements PlanCheck {
         if (!before.autolock().known().orElse(false)) {
             return after.autolock().known().filter(enabled -> enabled).map(_ -> "turns autolock on");
         }
+        // Autolock was already on. The key changes if rotate.unlock_key has a new value and
+        // autolock is not turned off.
         return Optional.ofNullable(after.rotate().known().get(Rotation.UNLOCK_KEY))
                 .filter(value -> after.autolock().known().orElse(true)
                         && !value.equals(before.rotate().known().get(Rotation.UNLOCK_KEY)))

@@ -75,7 +75,10 @@ public final class SwarmBlock implements BlockType {
         return new Resource(Cluster.ADDRESS, body, dependencies, location);
     }
 
-    /** Copies the swarm's {@code log} block into every service that has none. The engine accepts task defaults but does not store them. */
+    /**
+     * Copies the swarm's {@code log} block into every service that has none. skep cannot use the
+     * swarm's own task defaults for this, because the engine accepts them but does not store them.
+     */
     public static void applyDefaultLogging(Map<Address, Resource> resources) {
         Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
                 .map(swarm -> SwarmSpec.of(swarm.spec()).rawLog())
@@ -157,6 +160,7 @@ public final class SwarmBlock implements BlockType {
         }
 
         private void checkCa(SwarmSpec.Ca ca, List<SwarmSpec.ExternalCa> externalCas) {
+            // A Value.Text is a known value that is not marked as sensitive.
             if (ca.rawKey() instanceof Value.Text) {
                 report(
                         "ca.key",

@@ -60,11 +60,11 @@ final class SwarmCa {
     }
 
     /**
-     * Reads the CA settings that a manager reports. The API never returns the key, so the last applied key is used
-     * instead.
+     * Reads the CA settings that a manager reports into {@code values}. The API never returns the
+     * root certificate's key, so the last applied key is reported instead.
      *
      * @param prior the last applied {@code ca} block
-     * @param desired the desired one
+     * @param desired the {@code ca} block of the topology
      */
     static void read(SwarmView cluster, SwarmSpec.Ca prior, SwarmSpec.Ca desired, ObservedValues values) {
         List<Entries> externalCas = new ArrayList<>();
@@ -83,6 +83,8 @@ final class SwarmCa {
             return;
         }
         String root = cluster.trustRoot();
+        // Prefer the user's text of the same certificate, so that other line breaks do not show as
+        // a change.
         String certificate = Stream.of(desired, prior)
                 .flatMap(ca -> ca.certificate().known().stream())
                 .filter(pem -> isSamePem(pem, root))
@@ -115,7 +117,7 @@ final class SwarmCa {
             if (downNodes.isEmpty() && lateNodes.isEmpty()) {
                 throw timeout;
             } else if (downNodes.isEmpty()) {
-                throw new RemoteException(ErrorText.of(timeout), false, timeout)
+                throw new RemoteException(ErrorText.of(timeout), /* retryable= */ false, timeout)
                         .advising(NextStep.manual(
                                 "Free space on those hosts if their disks are full, or see their engines' logs."));
             }
@@ -125,11 +127,19 @@ final class SwarmCa {
                                     ? ". Bring it back online or remove it."
                                     : ". Bring them back online or remove them.")
                             + " Until then, the swarm trusts both the old and the new certificate",
-                    false, // Another attempt would only wait as long again.
+                    /* retryable= */ false, // Another attempt would only wait as long again.
                     timeout);
         }
     }
 
+    /**
+     * Returns the CA outputs if the rotation has finished, and otherwise empty. Refills both lists
+     * for error messages.
+     *
+     * @param downNodes receives the nodes that are down during the rotation
+     * @param lateNodes receives the ready nodes that do not trust the new root yet, or have no
+     *     certificate from it
+     */
     private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes, List<String> lateNodes)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
@@ -149,9 +159,10 @@ final class SwarmCa {
                 downNodes.add(node.displayName());
             }
         }
-        // The swarm ends a rotation when every node has a certificate from the new root, and only then tells the nodes
-        // to trust that root. A node that restarts in between, or sees another rotation, may never trust the others
-        // again.
+        // The end of the rotation is not enough: also wait until every ready node trusts the new
+        // root. The swarm ends a rotation when every node has a certificate from the new root, and
+        // only then tells the nodes to trust that root. A node that restarts in between, or sees
+        // another rotation, may never trust the other nodes again.
         return rotating || !trusted ? Optional.empty() : Optional.of(Cluster.caOutputs(membership));
     }
 

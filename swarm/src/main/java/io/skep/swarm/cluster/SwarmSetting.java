@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record SwarmSetting(Attribute attribute, String section, String field, Value defaultValue) {
 
-    private static final Type INTEGER = new Type.Number(true);
+    private static final Type INTEGER = new Type.Number(/* whole= */ true);
     private static final Type DURATION = new Type.Duration();
 
     static final List<SwarmSetting> ALL = List.of(

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@code swarm} block, or the settings that a refresh observed. {@link SwarmSetting} has the settings that are only
- * passed on to the engine. A {@code raw} component holds a field as it is, to tell whether it is unknown or sensitive.
+ * The {@code swarm} block, or the settings that a refresh observed. Settings that skep only passes
+ * on to the engine are in {@link SwarmSetting}. A component named {@code raw...} holds a field
+ * without conversion, so that the caller can tell whether the field is unknown or sensitive.
  *
  * @param autolock empty if the topology does not manage the setting
  * @param rotate for each credential, the value whose change requests a rotation
@@ -70,7 +71,7 @@ public record SwarmSpec(
                     new Type.OneOf(List.of("cfssl")),
                     Values.text("cfssl"),
                     "The protocol of the external CA."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options for the external CA."),
+            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options for the external CA."),
             optional(
                     "ca_certificate",
                     TEXT,
@@ -87,22 +88,22 @@ public record SwarmSpec(
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver of services that have no log block."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
+            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
 
     static final Schema SCHEMA = Schema.of(
                     optional(
                                     "default_addr_pool",
-                                    new Type.ListOf(TEXT, true),
+                                    new Type.ListOf(TEXT, /* ordered= */ true),
                                     "The address pools from which overlay subnets are allocated.")
                             .replacing(),
                     optional(
                                     "subnet_size",
-                                    new Type.Number(true),
+                                    new Type.Number(/* whole= */ true),
                                     "The prefix length of subnets allocated from the pools.")
                             .replacing(),
-                    optional("data_path_port", new Type.Number(true), "The UDP port of overlay traffic.")
+                    optional("data_path_port", new Type.Number(/* whole= */ true), "The UDP port of overlay traffic.")
                             .replacing(),
-                    optional("labels", new Type.MapOf(TEXT, true), "Labels of the swarm."),
+                    optional("labels", new Type.MapOf(TEXT, /* shared= */ true), "Labels of the swarm."),
                     optional(
                                     Rotation.AFTER_JOIN,
                                     new Type.Bool(),
@@ -110,12 +111,12 @@ public record SwarmSpec(
                             .neededToPlan())
             .withAttributes(
                     SwarmSetting.ALL.stream().map(SwarmSetting::attribute).toList())
-            .withBlock("external_ca", false, true, EXTERNAL_CA)
-            .withBlock("ca", false, false, CA)
-            .withBlock("rotate", false, false, ROTATE)
+            .withBlock("external_ca", /* required= */ false, /* repeated= */ true, EXTERNAL_CA)
+            .withBlock("ca", /* required= */ false, /* repeated= */ false, CA)
+            .withBlock("rotate", /* required= */ false, /* repeated= */ false, ROTATE)
             .withBlock(
-                    UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA.needed(Attribute.Need.PREFERABLY_TO_PLAN))
-            .withBlock(LOG_BLOCK, false, false, LOG);
+                    UpgradePolicy.BLOCK, /* required= */ false, /* repeated= */ false, UpgradePolicy.SCHEMA.needed(Attribute.Need.PREFERABLY_TO_PLAN))
+            .withBlock(LOG_BLOCK, /* required= */ false, /* repeated= */ false, LOG);
 
     private static final SpecReader<SwarmSpec> READER = SpecReader.of(SwarmSpec.class, SCHEMA);
 

@@ -83,7 +83,10 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         this.operationSteps = Map.copyOf(operationSteps);
     }
 
-    /** Asks the engines themselves, because a node is not this state's until the lineage is known. */
+    /**
+     * Returns the lineage labels of this topology's swarms. Queries each engine directly, because
+     * no node can be recognized as this state's until the lineage is known.
+     */
     @Override
     public List<String> findLineages(ReadContext context, int parallelism) throws InterruptedException {
         List<Address> engines = context.outputs(Kinds.ENGINE).keySet().stream()
@@ -140,7 +143,8 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         if (AbandonedSwarm.of(target.outputs()).isPresent()) {
-            // None of its settings matter anymore, and nothing needs to be unlocked.
+            // A destroy has given this swarm up. Report the spec as it is, because the settings no
+            // longer matter. Clear autolock, so that no step tries to unlock the managers.
             Entries values = target.desired().orElse(target.spec()).with(Autolock.SETTING, Value.NOTHING);
             return new Observed.Present(values.with(ABANDONED, Values.bool(true)), target.outputs());
         }
@@ -173,6 +177,10 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         }
     }
 
+    /**
+     * Detects the first case of {@link #ABANDONED}: the manager's node is being removed, the swarm
+     * was not imported, and the state has no node and no object in it.
+     */
     private static boolean isAbandoned(ReadContext context, RefreshTarget target, Address manager) {
         return context.isBeingRemoved(manager.node())
                 && !target.outputs().entries().containsKey(OwnerLabels.IMPORTED)
@@ -239,6 +247,8 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         Entries outputs = OwnerLabels.keepImportedFlag(target.outputs(), Cluster.outputs(membership, host));
         Optional<String> firstManagerHost = SwarmOutputs.of(target.outputs()).manager();
         Entries values = SwarmDocument.observedValues(cluster, target);
+        // The swarm has a single manager, and that is not the host on which the swarm was
+        // initialized.
         boolean aloneElsewhere = membership.isOnlyManager()
                 && !firstManagerHost.orElse(host.toString()).equals(host.toString());
         return new Observed.Present(
@@ -293,7 +303,9 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         return steps;
     }
 
-    /** An abandoned swarm stays in the state until its hosts are gone. */
+    /**
+     * Returns false for an abandoned swarm, which must stay in the state until its hosts are gone.
+     */
     @Override
     public boolean isRemovedInTurn(Change.Delete delete, PlanContext context) {
         return !teardown.abandonsSwarm(context) && !wasAbandoned(context);
@@ -303,7 +315,10 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         return AbandonedSwarm.of(context.storedOutputs(Cluster.ADDRESS)).isPresent();
     }
 
-    /** Engines are replaced one at a time, so the swarm is lost only if it has a single manager. */
+    /**
+     * The swarm depends on the engines of its managers. Engines are replaced one at a time, so
+     * replacing an engine replaces the swarm only if the swarm has a single manager.
+     */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         if (!dependency.is(Kinds.ENGINE)) {
@@ -328,7 +343,8 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
                 host -> context.desiredAddresses(Kinds.NODE).contains(host.node()));
         Address firstHost = retainedHost
                 .or(() -> NodeSpec.desiredManagers(context).stream().findFirst().map(Address::host))
-                // A plan rule rejects a topology without a manager.
+                // This fallback is never applied, because a plan rule rejects a topology without a
+                // manager.
                 .orElse(Cluster.ADDRESS);
         List<Step> steps = new ArrayList<>();
         if (wasAbandoned(context) || (initializedOn.isPresent() && retainedHost.isEmpty())) {

@@ -29,7 +29,10 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
             MaybeKnown<String> surge,
             MaybeKnown<String> observe) {
 
-        /** A plan that does not know the batch takes one node at a time, and surges only the services that allow it. */
+        /**
+         * Fills in the defaults for values that are unset or unknown: one node at a time, and extra
+         * tasks only for {@code start-first} services.
+         */
         UpgradePolicy policy() {
             return new UpgradePolicy(
                     batch.known().orElse(1L),
@@ -57,12 +60,12 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
     static final Schema SCHEMA = Schema.of(
             defaulted(
                     "batch",
-                    new Type.Number(true),
+                    new Type.Number(/* whole= */ true),
                     Values.number(1),
                     "How many workers may be out of service at once."),
             optional(
                     "canary",
-                    new Type.ListOf(new Type.Text(), true),
+                    new Type.ListOf(new Type.Text(), /* ordered= */ true),
                     "Names or addresses of hosts to upgrade first, one at a time. If one fails, the upgrade stops."),
             defaulted(
                     "surge",

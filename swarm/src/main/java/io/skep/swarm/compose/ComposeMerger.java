@@ -131,6 +131,10 @@ public final class ComposeMerger {
         };
     }
 
+    /**
+     * Returns whether two {@code logging} mappings name the same driver. A mapping without a driver
+     * matches any.
+     */
     static boolean hasSameDriver(YamlNode before, YamlNode after) {
         if (!(before instanceof Mapping earlier && after instanceof Mapping later)) {
             return false;
@@ -221,6 +225,8 @@ public final class ComposeMerger {
             return identity(item);
         }
         String text = YamlNode.text(item).orElse("");
+        // The long syntax is a mapping, whose target defaults to its source. The short syntax is a
+        // string.
         String target = item instanceof Mapping mapping
                 ? mapping.text("target")
                         .filter(given -> !given.isEmpty())

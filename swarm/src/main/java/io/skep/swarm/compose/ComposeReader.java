@@ -78,7 +78,11 @@ public final class ComposeReader {
         }
     }
 
-    /** Returns which of the sensitive variables are set nowhere. */
+    /**
+     * Returns the sensitive variables that are set neither in {@code variables} nor in an env file
+     * that was read. Returns none in the language server, which leaves such values unknown (see
+     * {@link Inspection}).
+     */
     public List<String> unsetVariables(List<String> sensitive, ComposeVariables variables) {
         return sensitive.stream()
                 .filter(name ->
@@ -206,7 +210,7 @@ public final class ComposeReader {
      */
     public ComposeVariables withDotEnv(ComposeVariables variables, String directory, SourceRange location) {
         return variables.withFallback(
-                readFileVariables(new FilePaths(directory).rebase(".env"), false, variables, location));
+                readFileVariables(new FilePaths(directory).rebase(".env"), /* required= */ false, variables, location));
     }
 
     /** Like {@link #withDotEnv(ComposeVariables, String, SourceRange)}, and makes the variables with these names sensitive. */
@@ -228,7 +232,8 @@ public final class ComposeReader {
                 plain.asSecret(name).ifPresent(secret -> secrets.put(name, secret));
             }
         }
-        // The other variables of .env may interpolate the sensitive ones.
+        // Read .env again, now with the secrets. Its other variables may interpolate them, and so
+        // become sensitive too.
         return withDotEnv(variables.withBlockVariables(secrets), directory, location);
     }
 

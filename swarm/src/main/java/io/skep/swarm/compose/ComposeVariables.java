@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param block the {@code environment} of the {@code stack} block, which may be sensitive in part or as a whole
  * @param process the process environment
  * @param dotEnv the variables defined in {@code .env}
+ * @param marks supplies the placeholder strings that stand for sensitive values
+ * @param unknowns supplies the placeholder strings that stand for values that are unknown until apply
  */
 public record ComposeVariables(
         Value block,
@@ -56,7 +58,10 @@ public record ComposeVariables(
             return fallback;
         } else if (value instanceof Later later) {
             String mark = unknowns.mark(name, later);
-            // To fall back at apply, every plan and state would have to store the password that the block overrides.
+            // The block's value is unknown until apply, and may turn out to be null. If the
+            // environment or .env also sets the variable, fail in that case instead of falling
+            // back. The fallback may be a password, and every plan and state would have to store
+            // it.
             return Optional.of(
                     fallback.isEmpty()
                             ? mark
@@ -88,8 +93,12 @@ public record ComposeVariables(
     }
 
     /**
-     * Returns the value of a variable as a secret whose source expression can read it again during apply. No part of a
-     * value from {@code .env} is stored, even if the rest is a sensitive variable. An unknown value is returned as it is.
+     * Returns the value of a variable as a secret whose source expression can read it again during
+     * apply. An unknown value is returned as it is.
+     *
+     * <p>A value that is already a secret keeps its source, with one exception. A value in {@code
+     * .env} may join plain text with a sensitive variable, as in <code>user:${PASSWORD}</code>. Its
+     * source would store the plain text, so it gets a new source.
      */
     public Optional<Value> asSecret(String name) {
         return value(name)

@@ -22,7 +22,11 @@ record FileVariable(String path, String fileContent, String name, String text) {
     private static final String COMMENT_OR_LINE_END = "(?:[ \\t]+#.*)?" + LINE_END;
     private static final String SINGLE_QUOTED = "'([^'\\n]*)'";
 
-    /** Each notation captures the value as it is written. The first that gives the parsed value is used. */
+    /**
+     * The ways to write a value: single-quoted, double-quoted and unquoted, first plain, and then
+     * with a trailing comment or escape sequences. Group 1 of each pattern captures the value as it
+     * is written. {@link #source} uses the first notation that yields the parsed value.
+     */
     private static final List<Notation> NOTATIONS = List.of(
             Notation.literal(SINGLE_QUOTED + LINE_END),
             Notation.literal("\"([^\"\\\\$\\n]*)\"" + LINE_END),

@@ -23,7 +23,7 @@ final class Interpolation {
         private static final long serialVersionUID = 1;
 
         InterpolationException(String message) {
-            super(message, null, false, false);
+            super(message, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
         }
 
         /** Returns the message, never null. */
@@ -63,12 +63,12 @@ final class Interpolation {
 
     /** Returns the text with its variables expanded. */
     String interpolate(String text) throws InterpolationException {
-        return expand(text, false);
+        return expand(text, /* lenient= */ false);
     }
 
     /** Like {@link #interpolate}, but keeps a dollar sign that starts no variable, as Docker does in env files and default values. */
     String interpolateLeniently(String text) throws InterpolationException {
-        return expand(text, true);
+        return expand(text, /* lenient= */ true);
     }
 
     private String expand(String text, boolean lenient) throws InterpolationException {
@@ -125,13 +125,17 @@ final class Interpolation {
                     "The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
         }
         String operand = rest.substring(operator.end());
+        // The two-character operators start with a colon, and treat an empty value as unset.
         boolean emptyIsUnset = operator.group().length() == 2;
         Optional<String> value = variables.apply(name).filter(found -> !(emptyIsUnset && found.isEmpty()));
         char kind = operator.group().charAt(operator.group().length() - 1);
+        // The usual case: the variable is unset, or its value is known now.
         if (value.flatMap(unknowns::variableIn).isEmpty()) {
             return applyOperator(kind, name, value, operand);
         }
-        // Whether the variable is set shows only at apply, and so does whether an error in either outcome counts.
+        // The value is unknown until apply, and so is whether the variable is set. Evaluate both
+        // cases, set and unset, and let the apply choose. An error in one case is deferred, and is
+        // raised only if that case is chosen.
         List<String> outcomes = new ArrayList<>();
         for (Optional<String> assumed : List.of(value, Optional.<String>empty())) {
             try {

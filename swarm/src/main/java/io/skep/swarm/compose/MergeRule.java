@@ -59,6 +59,8 @@ enum MergeRule {
      * services.web.environment}. In such a setting, a later name without a value overrides the earlier value.
      */
     static boolean isDictionary(String path) {
+        // Require at least two dots. "services.labels" is a service that happens to be named
+        // "labels".
         return of(path) == DICTIONARY && path.indexOf('.') != path.lastIndexOf('.');
     }
 

@@ -24,6 +24,11 @@ import java.util.regex.Pattern;
 public final class ModelInterpolator {
 
     private static final String VARIABLE = "[_a-zA-Z]\\w*+(?::?[-?][^}]*+)?";
+    /**
+     * A reference as {@code docker stack deploy} parses it. Group 1 is an escaped dollar sign,
+     * group 2 a variable without braces, and group 3 a variable in braces. If no group matches, the
+     * reference is invalid.
+     */
     private static final Pattern REFERENCE = Pattern.compile("\\$(?:(\\$)|(" + VARIABLE + ")|\\{(" + VARIABLE + ")})?");
     private final ComposeVariables variables;
     private final Set<String> reportedUnset;
@@ -54,6 +59,8 @@ public final class ModelInterpolator {
                 .forEach((key, entry) ->
                         expanded.put(key, new Entry(entry.keyRange(), interpolateValue(entry.value()))));
         Mapping result = new Mapping(expanded, mapping.range(), mapping.mergeTag());
+        // A mapping with a source mounts something, such as a secret. Warn if its mode comes from a
+        // variable and would mean different numbers in octal and in decimal.
         if (mapping.text("source").isPresent()
                 && !mapping.text("mode").equals(result.text("mode"))
                 && result.text("mode").orElse("").matches("0*[1-7][0-7]{1,3}")) {
@@ -86,6 +93,8 @@ public final class ModelInterpolator {
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
             }
+            // Warn if docker stack deploy would give another result. A value that is unknown until
+            // apply cannot be compared.
             if (interpolateLikeDocker(scalar.text(), variables::text)
                     .filter(dockerResult -> !dockerResult.equals(expanded)
                             && variables.unknowns().variableIn(expanded).isEmpty())

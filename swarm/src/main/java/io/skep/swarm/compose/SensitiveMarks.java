@@ -20,9 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Carries sensitive values through the Compose loader, which works on plain strings. A sensitive variable is
- * substituted by a mark, so the loader never sees its value and cannot copy or quote it. {@link #restore} turns each
- * string with marks into a secret. Not thread-safe.
+ * Carries sensitive values through the Compose loader, which works on plain strings. Each sensitive
+ * variable is replaced by a <em>mark</em>, a short placeholder string, so the loader never sees its
+ * value and cannot copy or quote it. After loading, {@link #restore} turns each string with marks
+ * into a secret. Not thread-safe.
  */
 public final class SensitiveMarks {
     /** Unicode reserves these two noncharacters for a program's internal use. */
@@ -42,7 +43,10 @@ public final class SensitiveMarks {
         this.enabled = enabled;
     }
 
-    /** Returns the text to substitute for a sensitive variable. An empty value stays empty, to select a default. */
+    /**
+     * Returns the text to substitute for a sensitive variable. An empty value gets no mark, so that
+     * <code>${NAME:-default}</code> still selects its default.
+     */
     public String mark(String name, Secret secret) {
         if (!enabled || textOf(secret).isEmpty()) {
             return textOf(secret);
@@ -93,8 +97,12 @@ public final class SensitiveMarks {
     }
 
     /**
-     * Returns what the loader may make of a value that it gets without a mark. It capitalizes capabilities, splits pairs and
-     * options, and splits a command into words, where the value may start and end inside quotes.
+     * Returns the strings into which the loader may turn a value that it gets without a mark, so
+     * that the caller can recognize the value in the loaded resources.
+     *
+     * <p>The loader capitalizes capabilities, splits pairs and options, and splits a command into
+     * words. In a command, the value may start or end inside quotes, so every combination of quotes
+     * is tried.
      */
     public static Stream<String> interpretations(String value) {
         List<String> quotes = List.of("", "'", "\"");
@@ -111,7 +119,10 @@ public final class SensitiveMarks {
                 .distinct();
     }
 
-    /** Returns whether a secret was joined from several parts, of which its source stores the plain ones. */
+    /**
+     * Returns whether {@link #restore} joined a secret from several parts. The source of such a
+     * secret stores the parts that are not sensitive in plain text.
+     */
     static boolean isJoined(Secret secret) {
         return secret.source().expression().equals(JOIN);
     }

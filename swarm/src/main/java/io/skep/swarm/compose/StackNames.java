@@ -13,7 +13,8 @@ import java.util.Optional;
  * Names the resources of a stack as {@code docker stack deploy} does: {@code shop_web} in the swarm, and therefore
  * {@code service.shop_web} in plans.
  *
- * @param stack the address of the stack's block or, if it has a {@code name}, that of a root block with this label
+ * @param stack the address of the stack's block. If the block sets {@code name}, this is instead the address that a
+ *     block with that name as its label would have in the root module.
  */
 public record StackNames(Address stack) {
 

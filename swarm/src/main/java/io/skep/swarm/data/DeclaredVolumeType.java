@@ -33,7 +33,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The {@code volume} resource type. A volume with a {@code host} is a local one, and any other is left to {@link VolumeType}. */
+/**
+ * The {@code volume} resource type. A volume with a {@code host} is a <em>local</em> (declared)
+ * volume, which this class reads and plans. A volume without one is a cluster volume, which the
+ * superclass {@link VolumeType} handles.
+ *
+ * <p>{@link LocalVolumeSpec.Status} lists the conditions in which a refresh can find a local
+ * volume.
+ */
 public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing {
 
     private static boolean isLocal(Entries spec) {
@@ -61,11 +68,16 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
     }
 
-    /** Searches the hosts for a local volume's data, and reports the first of four cases that applies. */
+    /**
+     * Searches the hosts for a local volume's data. The first of four cases applies: a host has the
+     * newest copy, a host that may have it does not respond, the data is lost, or skep has not
+     * created the volume yet.
+     */
     private static Observed readLocal(ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         VolumeOutputs stored = VolumeOutputs.of(target.outputs());
-        // An interrupted update has stored the new name.
+        // Prefer the name in the outputs, under which the data exists. After an interrupted update,
+        // the stored spec may already have a new name.
         String name = stored.holder()
                 .flatMap(_ -> ObjectOutputs.of(target.outputs()).name())
                 .orElse(LocalVolumeSpec.of(target.spec()).name());
@@ -80,8 +92,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         if (location.newest().isPresent()) {
             return observeNewestCopy(context, target, name, location);
         } else if (!location.failures().isEmpty()) {
-            // If the topology names another host than the silent one, this plan may be the way to give the silent one
-            // up.
+            // A host that may have the data does not respond. Normally the volume is then
+            // unreachable. But if the topology now puts the volume on another host, the user may be
+            // giving up the unresponsive one. Report the volume as present in that case, so that
+            // the plan can go ahead.
             Address silent = location.failures().firstKey();
             boolean movesAway = target.desired().isPresent() && !silent.equals(ownHost) && hasHadData;
             return movesAway
@@ -136,7 +150,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
 
     private static Observed.Present present(
             RefreshTarget target, Address host, String name, Status status, Entries outputs) {
-        // A reference to a host has two spellings. Using that of the spec avoids a difference in the plan.
+        // A host can be referred to with or without the prefix "host.". Use the spec's spelling if
+        // a spec names this host, so that the plan shows no difference.
         Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
                 .filter(spec -> LocalVolumeSpec.ifLocal(spec)
                         .map(LocalVolumeSpec::hostAddress)
@@ -165,12 +180,16 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return isLocal(resource.spec()) ? Coupling.ORDER : super.coupling(resource, dependency);
     }
 
+    /**
+     * Adds a difference if the keeper container is not running, so that the plan starts it. A
+     * refresh reports the keeper only in that case.
+     */
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         return observed.get(LocalVolumeSpec.KEEPER) instanceof Value.Text state
                 ? Stream.concat(
                                 differences.stream(),
-                                Stream.of(new Difference(LocalVolumeSpec.KEEPER, state, Values.text("running"), false)))
+                                Stream.of(new Difference(LocalVolumeSpec.KEEPER, state, Values.text("running"), /* forcesReplacement= */ false)))
                         .toList()
                 : differences;
     }
@@ -185,8 +204,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     }
 
     /**
-     * Updates a volume whose host is replaced, which loses the data. Also updates one whose node joins again, which
-     * loses the label that lets the volume's services run there.
+     * Forces an update of a volume in two cases. Replacing its host would lose the data. And a node
+     * that joins the swarm again has lost the label that lets the volume's services run there.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
@@ -203,10 +222,13 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
         String label = host.get().label();
         String event = hostIsReplaced ? " (replaced)" : " (joins the swarm)";
-        return List.of(new Difference(Kinds.HOST, Values.text(label), Values.text(label + event), false));
+        return List.of(new Difference(Kinds.HOST, Values.text(label), Values.text(label + event), /* forcesReplacement= */ false));
     }
 
-    /** {@link VolumesAroundHosts} orders the steps around those of a host that leaves. */
+    /**
+     * Returns false for a host, engine or node that is replaced or removed. The data may have to
+     * move before that happens, so {@link VolumesAroundHosts} orders those steps.
+     */
     @Override
     public boolean waitsFor(Change dependency) {
         boolean isPartOfHost = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)
@@ -228,8 +250,9 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     }
 
     /**
-     * Returns whether a plan fills a volume from a snapshot, because its data is lost or it is new and its repository
-     * has one.
+     * Returns whether a plan fills a volume that has backups from a snapshot. It does so if the
+     * volume's data is lost, or if the volume is new and its repository already has a good
+     * snapshot.
      */
     static boolean isRestored(PlanContext context, Address volume) {
         Change change = context.change(volume);
@@ -242,7 +265,11 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                         && VolumeSurvey.of(context).newestSnapshot(volume).isPresent());
     }
 
-    /** Returns whether a plan creates a volume with backups, as in a rebuilt cluster, and the user has not asked for an empty one. */
+    /**
+     * Returns whether a new volume should start from the snapshots of an earlier one, as in a
+     * rebuilt cluster. It should not if the user asked for an empty volume with {@code -replace},
+     * or if an old copy on a host is brought back.
+     */
     private static boolean mayInheritSnapshots(PlanContext context, Address volume) {
         return context.change(volume) instanceof Change.Create
                 && LocalVolumeSpec.before(context, volume).isEmpty()
@@ -260,7 +287,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
         if (returning.isPresent()) {
             OldCopy copy = returning.get();
-            Step rename = new RestoreOldCopy(volume, copy.host(), copy.volume(), copy.host(), copy.name(), false);
+            Step rename = new RestoreOldCopy(volume, copy.host(), copy.volume(), copy.host(), copy.name(), /* inPlace= */ false);
             return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
                     .toList();
         } else if (isRestored(context, volume)) {
@@ -284,8 +311,9 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     }
 
     /**
-     * If the plan has seen no snapshots of a new volume, the step that creates the volume looks in the repository
-     * again.
+     * Makes the step that creates a new volume check the backup repository first, if the plan has
+     * seen no snapshots. Otherwise the volume could start empty although its data is in the
+     * repository.
      */
     private static Step withBackupCheck(Step step, Address volume, PlanContext context) {
         if (step instanceof PlaceVolume place
@@ -296,7 +324,11 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return step;
     }
 
-    /** If the plan could not read the repository, the step also looks for snapshots under other names. */
+    /**
+     * Returns the backup spec for that check. If the plan could not read the repository, adds the
+     * names of all declared volumes, so that the step can also warn of snapshots under another
+     * name, as after a rename.
+     */
     private static Entries backupToCheck(PlanContext context, Address volume) {
         Entries backup = context.spec(volume.as(Kinds.BACKUP)).orElseThrow();
         return VolumeSurvey.of(context).snapshots().containsKey(volume)
@@ -313,12 +345,14 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         Address host = before.hostAddress();
         Address volume = delete.address();
         if (losesMachine(context, host) || VolumeRoutes.isLost(context, volume)) {
-            return List.of(new RemoveLocalVolume(volume, host, before.name(), false));
+            // The data is lost already, or goes with the machine, so there is nothing to erase or to keep.
+            return List.of(new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false));
         } else if (context.erasesVolumes()) {
             return List.of(
-                    new RemoveLocalVolume(volume, host, before.name(), false),
-                    new RemoveLocalVolume(volume, host, before.name(), true));
+                    new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false),
+                    new RemoveLocalVolume(volume, host, before.name(), /* erase= */ true));
         }
+        // By default, the data stays on the host as an old copy.
         String cause = causeOfRemoval(context, volume, host).word();
         return RetireVolume.steps(volume, host, before.name(), cause);
     }
@@ -330,6 +364,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return VolumeRoutes.leaves(context, host) ? OldCopy.Cause.DESTROYED : OldCopy.Cause.REMOVED;
     }
 
+    /**
+     * Returns whether the plan deletes the host's machine. The {@code generic} driver never deletes
+     * one.
+     */
     static boolean losesMachine(PlanContext context, Address host) {
         return switch (context.change(host)) {
             case Change.Delete machine -> !isGeneric(machine.before());

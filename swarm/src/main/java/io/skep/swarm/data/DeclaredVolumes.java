@@ -41,7 +41,10 @@ public final class DeclaredVolumes {
         this.diagnostics = diagnostics;
     }
 
-    /** The {@code package} blocks in the result have yet to be expanded. */
+    /**
+     * Validates the declared volumes, and returns the topology with the constraints and programs
+     * that they imply. The caller must still expand the {@code package} blocks in the result.
+     */
     public static Topology complete(Topology topology, Diagnostics diagnostics) {
         List<Resource> volumes = topology
                 .resources()
@@ -84,6 +87,10 @@ public final class DeclaredVolumes {
         return resources;
     }
 
+    /**
+     * Warns if the repository is a local directory that no {@code mount} block covers, so it is
+     * lost with the host.
+     */
     private void warnIfOnHost(Resource backup) {
         if (backup.spec().get("repository") instanceof Value.Text(String path)
                 && path.startsWith("/")
@@ -99,6 +106,10 @@ public final class DeclaredVolumes {
         }
     }
 
+    /**
+     * Warns if no service mounts a volume that has backups, or if it is unclear where the backup's
+     * command runs.
+     */
     private void checkBackupUsers(Resource volume) {
         Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
         if (backup == null) {
@@ -159,6 +170,11 @@ public final class DeclaredVolumes {
                 .values());
     }
 
+    /**
+     * Gives a service the constraint of each declared volume that it mounts, and a dependency on
+     * each. If a mount's source or the list of constraints is unknown until apply, the result is an
+     * expression that the apply evaluates.
+     */
     private void constrain(Resource service) {
         ServiceSpec fields = ServiceSpec.of(service.spec());
         List<Resource> volumes = LocalVolumeSpec.mountedBy(fields).stream()
@@ -194,7 +210,10 @@ public final class DeclaredVolumes {
                         volumes.stream().map(Resource::address).toList()));
     }
 
-    /** Returns constraints that become known with these sources, and then include the gate of each volume that they name. */
+    /**
+     * Returns an unknown value that the apply evaluates to the service's own constraints, plus the
+     * constraint of each declared volume that one of the mount {@code sources} names.
+     */
     private Value deferred(Value constraints, List<Value> sources) {
         SortedMap<String, String> gates = new TreeMap<>();
         byName.keySet().forEach(name -> gates.put(name, LocalVolumeSpec.constraint(name)));
@@ -209,6 +228,7 @@ public final class DeclaredVolumes {
                 OpaqueValues.origins(List.of(captured)));
     }
 
+    /** Reports each reason why a service cannot use the declared volumes that it mounts. */
     private void check(Resource service, ServiceSpec fields, List<Resource> volumes) {
         if (OpaqueValues.isSecret(fields.rawConstraints())) {
             error(
@@ -235,6 +255,7 @@ public final class DeclaredVolumes {
                             + ", but a task runs on one host.",
                     "Give these volumes the same host.");
         }
+        // A mount of a declared volume may set neither options nor a driver other than "local".
         for (ServiceSpec.Mount mount : fields.mounts()) {
             if (mount.source().known().filter(name -> byName.containsKey(name)).isPresent()
                     && !(Set.of("", "local")
@@ -248,7 +269,8 @@ public final class DeclaredVolumes {
                         "Remove the volume block, or the mount's driver and options.");
             }
         }
-        // While a backup has stopped the service, its new tasks fail.
+        // A backup with "stop" makes the service's new tasks fail until it ends. A service that
+        // limits its restarts could use them up meanwhile, and stay down.
         for (Resource volume : volumes) {
             Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
             boolean limited = !fields.restartCondition().orElse("any").equals("any")

@@ -25,23 +25,33 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Makes a host the one that has a declared volume, and the volumes that share a service with it. Creates the volume, takes over
- * an existing one, moves it, or only opens its gate, as the hosts require when the step runs.
+ * Puts a declared volume on a host, together with the volumes that share a service with it. What
+ * the step does depends on what it finds on the hosts when it runs: it creates the volume, takes
+ * over an existing one, moves it, or only opens its {@linkplain VolumeGate gate}.
  *
- * @param spec the fields of {@link Fields}, and the spec of the backups if their repository must have no snapshot with files
+ * @param spec the fields of {@link Fields}, and after {@link #unlessBackedUp} also the spec of the
+ *     volume's backups
  */
 public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
 
-    /** A field beside those of the backups: the names of all declared volumes, if the plan has not read the repository. */
+    /**
+     * An extra key in the backup spec, set only if the plan could not read the repository. It lists
+     * the names of all declared volumes, so that snapshots under any other name can be reported as
+     * possibly this volume's.
+     */
     static final String DECLARED = "declared";
 
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
 
     /**
+     * The arguments of the step, as the plan stores them.
+     *
      * @param volumes the name of each volume, by address
      * @param from the name of the host that the plan expects the data on; empty if nothing moves
-     * @param parked whether the services stay down, because the host only keeps the data for a while
-     * @param unawaited the names of services that may not come up before their own update
+     * @param parked whether the services stay down, because the host only keeps the data for a
+     *     while
+     * @param unawaited the names of the services not to wait for, because they may be unable to
+     *     start until they are updated
      */
     record Fields(SortedMap<String, String> volumes, String from, boolean parked, List<String> unawaited) {}
 
@@ -56,7 +66,10 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                         .with("unawaited", Values.texts(fields.unawaited())));
     }
 
-    /** Returns a step that creates no empty volume if the repository turns out to have the data of an earlier one. */
+    /**
+     * Returns a step that fails instead of creating an empty volume if the repository has a
+     * snapshot with files.
+     */
     PlaceVolume unlessBackedUp(Entries backup) {
         return new PlaceVolume(address, host, spec.with(Kinds.BACKUP, backup));
     }
@@ -76,7 +89,10 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                 : "Move " + volumes + " from " + fields.from() + " to " + host.label();
     }
 
-    /** A copy can take hours. Interrupted during the pause, the step first lets the services run again. */
+    /**
+     * Returns true for a move, because copying can take hours. If the move is interrupted while the
+     * services are stopped, it first lets them run again.
+     */
     @Override
     public boolean isInterruptible() {
         return !READER.read(spec).from().isEmpty();
@@ -99,10 +115,11 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
             Address volume = Address.parse(entry.getKey());
             VolumeLocation location =
                     VolumeLocation.find(context, volume, entry.getValue(), host).requireKnown(entry.getValue());
+            // Three cases: a host has the data, the data existed but is lost, or the volume is new.
             if (location.newest().isPresent()) {
                 locations.add(location);
             } else if (VolumeOutputs.of(context.outputs(volume)).generation() > 0) {
-                throw new RemoteException("no host has the data of volume " + entry.getValue() + " any more", false)
+                throw new RemoteException("no host has the data of volume " + entry.getValue() + " any more", /* retryable= */ false)
                         .advising(NextStep.skep("plan"));
             } else if (volume.equals(address)) {
                 if (spec.get(Kinds.BACKUP) instanceof Entries backup) {
@@ -110,7 +127,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                             context, BackupSpec.of(context.resolve(backup)), Values.textsOf(backup, DECLARED));
                 }
                 noteOldCopy(context, location, entry.getValue());
-                new VolumeGate(context, List.of(entry.getValue()), 0)
+                new VolumeGate(context, List.of(entry.getValue()), /* generation= */ 0)
                         .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
             }
         }
@@ -121,7 +138,10 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         return VolumeOutputs.toStored(context, copy, copy.read(context));
     }
 
-    /** A plan cannot look for old copies on a server whose engine it has yet to set up. */
+    /**
+     * Tells the user if a volume starts empty although the host has an old copy of it. The plan
+     * could not say so if the host had no engine yet.
+     */
     private void noteOldCopy(ApplyContext context, VolumeLocation location, String name) {
         location.answers().entrySet().stream()
                 .filter(answer -> answer.getKey().host().equals(host)
@@ -142,7 +162,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
             throw new RemoteException(
                             "volume " + backup.volume() + " was not created empty, because its repository has "
                                     + newest.get().describe(context.now()),
-                            false)
+                            /* retryable= */ false)
                     .advising(NextStep.manual(
                             "The next plan that refreshes offers to restore the newest good snapshot. To start with an empty volume"
                                     + " instead, add -replace=" + Command.quote(address.toString()) + "."));

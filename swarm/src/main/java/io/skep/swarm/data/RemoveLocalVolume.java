@@ -14,8 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Erases a declared volume, in two steps. The first stops its tasks and records that the data is given up, so that an interrupted
- * removal is not taken for a loss. The second erases the data. Old copies stay.
+ * Erases a declared volume. A plan uses this step twice, so that an interrupted removal is not
+ * mistaken for lost data. Old copies of the volume stay.
+ *
+ * @param erase false in the first step, which stops the volume's tasks and records that the data is
+ *     given up; true in the second, which erases the data
  */
 public record RemoveLocalVolume(Address address, Address host, String name, boolean erase) implements Step {
 
@@ -49,12 +52,15 @@ public record RemoveLocalVolume(Address address, Address host, String name, bool
     /** Stops the volume's tasks, and returns the outputs of a volume that is given up. */
     static Entries release(ApplyContext context, String name) throws RemoteException, InterruptedException {
         if (!Managers.hasNoSwarm(context)) {
-            new VolumeGate(context, List.of(name), 0).close(List.of());
+            new VolumeGate(context, List.of(name), /* generation= */ 0).close(List.of());
         }
         return VolumeOutputs.RELEASED;
     }
 
-    /** Returns the newest copy once no container uses it. Any other becomes an old copy. */
+    /**
+     * Stops the tasks that use the newest copy, and returns that copy. Copies on other hosts become
+     * old copies.
+     */
     static Optional<VolumeCopy> stopUsing(ApplyContext context, Address address, String name, Address host)
             throws RemoteException, InterruptedException {
         VolumeLocation location =

@@ -30,20 +30,31 @@ import java.util.stream.Stream;
  *
  * @param backup the spec of the volume's backups
  * @param snapshot a snapshot's ID, or {@code latest}
- * @param purpose {@link #LOST}, {@link #IN_PLACE}, or the name of a new volume that gets the data instead
+ * @param purpose {@link #LOST} or {@link #IN_PLACE} to restore the volume itself. Any other value is the name of a new
+ *     volume that gets the data instead, which this class calls a <em>drill</em>.
  */
 public record RestoreVolume(Address address, Address host, Entries backup, String snapshot, String purpose)
         implements Step {
 
-    /** Restores only if no host has the data. Neither this nor {@link #IN_PLACE} is a valid name for a volume. */
+    /**
+     * The purpose that restores only if no host has the data. The parentheses keep it from being a
+     * volume's name.
+     */
     static final String LOST = "(lost)";
 
+    /** The purpose that replaces the data that the volume has now. */
     public static final String IN_PLACE = "(in place)";
 
-    /** A field beside those of the backups: the names of services that may not come up before their own update. */
+    /**
+     * An extra key in the backup spec: the names of the services not to wait for, because they may
+     * be unable to start until they are updated.
+     */
     static final String UNAWAITED = "unawaited";
 
-    /** Another such field: whether to download a snapshot that seems too large, as one of sparse files does. */
+    /**
+     * An extra key in the backup spec: whether to download a snapshot even if it seems too large
+     * for the disk. A snapshot of sparse files needs less space than its size suggests.
+     */
     public static final String SKIPS_SPACE_CHECK = "skips_space_check";
 
     @Override
@@ -80,7 +91,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         VolumeLocation location = VolumeLocation.find(context, address, name, host);
         if (purpose.equals(LOST) && location.newest().isPresent()) {
             context.progress("volume " + name + " has its data, so nothing is restored");
-            new VolumeMove(context, List.of(location), host).run(true, unawaited());
+            new VolumeMove(context, List.of(location), host).run(/* start= */ true, unawaited());
         } else {
             replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
         }
@@ -98,6 +109,10 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         }
     }
 
+    /**
+     * Downloads the snapshot, stops the services, swaps the data in, and waits until the services
+     * run again.
+     */
     private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
             throws RemoteException, InterruptedException {
         VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));
@@ -108,7 +123,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         SnapshotListing listing = snapshots(context);
         List<Snapshot> snapshots = listing.own();
         Snapshot restored = download(context, copy, listing);
-        // The host that had the data before may still back it up.
+        // Keep the snapshot's series (see Snapshot) only if this host's copy is already in that
+        // series. Otherwise start a new series, because the host that had the data before may still
+        // add snapshots to the old one.
         boolean continues = present.generation() > 0 && present.series().equals(restored.series());
         try {
             gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
@@ -144,8 +161,8 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
     }
 
     /**
-     * Returns the series of snapshots that the restored data begins, which follows the volume's present one if it has
-     * any.
+     * Returns the number of a new series of snapshots for the restored data. It follows the
+     * volume's current series. A volume that has never had data gets a first series.
      */
     private static long newSeries(
             long generation, VolumeOutputs stored, VolumeCopy.Answer present, List<Snapshot> snapshots) {
@@ -160,7 +177,13 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         return Values.textsOf(backup, UNAWAITED);
     }
 
-    /** Lets the services run again, on the data that they had unless the snapshot has already taken its place. */
+    /**
+     * Lets the services run again after a failed restore. They get their previous data, unless the
+     * snapshot has already replaced it.
+     *
+     * @param copy the copy into which the snapshot was downloaded
+     * @param former the copy that the services used before the restore
+     */
     static void reopen(ApplyContext context, VolumeGate gate, VolumeCopy copy, VolumeCopy former)
             throws InterruptedException {
         try {
@@ -190,7 +213,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                                 host.label() + " finds no "
                                         + (snapshot.equals(Snapshot.LATEST) ? "good snapshot" : "snapshot " + snapshot)
                                         + " of volume " + spec.volume(),
-                                false)
+                                /* retryable= */ false)
                         .advising(list));
         byte[] exports = spec.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8);
         if (!backup.get(SKIPS_SPACE_CHECK).equals(Values.bool(true))) {
@@ -219,7 +242,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                                     + ", and "
                                     + copy.host().label() + " has " + Wording.bytes(sizes.number("free"))
                                     + " free. Nothing was downloaded",
-                            false)
+                            /* retryable= */ false)
                     .advising(NextStep.manual("Free " + Wording.bytes(sizes.size() - sizes.number("free"))
                             + " or more there. `skep volume list` shows the old copies. If the files are sparse, and so take less,"
                             + " run `skep volume restore` with -skip-preflight."));

@@ -24,7 +24,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     public interface Disk {
         Optional<String> read(String path);
 
-        /** Writes a file, or deletes it if the content is empty. */
+        /** Writes a file, or deletes it if {@code content} is {@code Optional.empty()}. */
         void write(String path, Optional<String> content);
 
         List<String> pathsStartingWith(String prefix);
@@ -55,12 +55,16 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return ROOT + name + "/skep-copy";
     }
 
-    /** Returns empty for any other command. */
+    /**
+     * Returns the simulated result of a call of {@code volume.sh}, or empty for any other command.
+     */
     public Optional<CommandResult> respond(Command command) {
         int start = command.line().lastIndexOf("' " + VolumeCopy.MARKER + " ");
         if (start < 0) {
             return Optional.empty();
         }
+        // The words after the script's text: the marker, the action, the data root, the volume's
+        // name, and arguments.
         List<String> words = List.of(command.line().substring(start + 2).split(" ", -1));
         String action = words.get(1);
         if (files.isFull() && Set.of("receive", "restore", "retire", "revive").contains(action)) {
@@ -78,10 +82,13 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     private String answer(String action, String name, List<String> arguments) {
         String incoming = dataFile(name + ".incoming");
         String run = "/run/skep-volumes/" + name;
+        // These actions start the keeper or take the volume away, so the keeper is no longer
+        // missing.
         if (Set.of("mark", "keep", "commit", "retire", "erase", "give_up", "revive")
                 .contains(action)) {
             files.read(unkeptFile(name)).ifPresent(_ -> files.write(unkeptFile(name), Optional.empty()));
         }
+        // The host has a volume of this name again, so its old copies forget why they were removed.
         if (Set.of("mark", "commit", "revive").contains(action)) {
             oldCopies(name + ".old-")
                     .forEach(old -> files.read(removedFile(old))

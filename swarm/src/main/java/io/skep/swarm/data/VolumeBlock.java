@@ -58,7 +58,10 @@ public final class VolumeBlock implements BlockType {
         return cluster.outputs();
     }
 
-    /** A service is constrained to its volume during evaluation, however its mount's source is computed from the name. */
+    /**
+     * Makes a local volume's name known during evaluation. A mount whose source is computed from
+     * that name is then known too, so its service can get the volume's constraint.
+     */
     @Override
     public Entries knownOutputs(Address address, Entries values) {
         return values.entries().containsKey(Kinds.HOST) && nameOf(address, values) instanceof Value.Text(String name)
@@ -81,13 +84,17 @@ public final class VolumeBlock implements BlockType {
             return List.of(path);
         }
         if (kind.equals(Kinds.BACKUP) && path.equals(List.of("." + Kinds.BACKUP))) {
-            // The resource also has the volume's host, which it must follow.
+            // The path names the whole backup block. List its fields one by one, because the
+            // backup's spec also has the volume's host, and the backup must still follow a change
+            // of host.
             return Stream.concat(
                             BackupSpec.BLOCK.attributes().stream().map(Attribute::name),
                             BackupSpec.BLOCK.blocks().stream().map(Nested::name))
                     .map(field -> List.of("." + field))
                     .toList();
         }
+        // A path inside the backup block applies only to the backup resource, without its first
+        // step. Any other path applies only to the volume resource.
         boolean ofBackup = path.getFirst().equals("." + Kinds.BACKUP);
         return ofBackup != kind.equals(Kinds.BACKUP) ? List.of() : List.of(path.subList(ofBackup ? 1 : 0, path.size()));
     }

@@ -117,13 +117,17 @@ public final class VolumeChecks implements PlanCheck {
                         + (backedUp ? " To end the backups, remove the backup block and apply that first." : ""));
     }
 
-    /** A name that only the block keeps would leave the services on a new, empty volume. */
+    /**
+     * Returns the advice for a rename. The old name must be kept in the mounts as well as in the
+     * block, or the services would start on a new, empty volume.
+     */
     private static String renameAdvice(Address volume, String name) {
         return "To keep the data, keep the name " + name + " wherever the volume is named or mounted."
                 + " In a Compose file, write `name: " + name + "` under the volume's key."
                 + " To start a new, empty volume, give the block another label than \"" + volume.name() + "\" too.";
     }
 
+    /** Checks a volume that the plan creates, updates or leaves as it is. */
     private static void checkKept(
             PlanContext context,
             Address volume,
@@ -174,7 +178,11 @@ public final class VolumeChecks implements PlanCheck {
         }
     }
 
-    /** Returns the block's name if {@code ignore_changes} hides it, but its backup or a service has received it all the same. */
+    /**
+     * Detects a rename that {@code ignore_changes} hides, and returns the new name. The volume's
+     * own spec then keeps the old name, {@code kept}, but its backup or the services that mount it
+     * have already received the new one.
+     */
     private static Optional<String> ignoredName(PlanContext context, Address volume, String kept) {
         if (!context.lifecycle(volume).ignores("name")) {
             return Optional.empty();
@@ -193,10 +201,17 @@ public final class VolumeChecks implements PlanCheck {
         return backedUp.or(mounted::findFirst);
     }
 
-    /** A volume that was not declared may have data on any node on which its service has run. */
+    /**
+     * Refuses to declare a volume on one host while its data seems to be on another. Before a
+     * volume is declared, it may have data on any node on which its service has run.
+     *
+     * @param exists whether the declared host already has a volume of this name
+     */
     private static void checkOtherHosts(
             PlanContext context, Address volume, LocalVolumeSpec after, boolean exists, List<Diagnostic> found) {
         VolumeSurvey.of(context).of(after.name()).forEach((host, answer) -> {
+            // A running container on another host always counts. Unused data there counts only if
+            // the declared host has no such volume.
             if (!host.equals(after.hostAddress())
                     && (answer.has("user") || (!exists && (answer.has("unmarked") || answer.generation() > 0)))) {
                 found.add(error(

@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The place of a volume on one host, whether or not it has data. Runs the actions of {@code volume.sh} there.
+ * A declared volume on one particular host, whether or not that host has any data for it. The
+ * methods run the actions of {@code volume.sh} on that host.
  *
  * @param root the engine's data root
  */
@@ -35,7 +36,15 @@ public record VolumeCopy(Address host, String root, String name) {
     private static final Duration COPY_TIMEOUT = Duration.ofDays(7);
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 
-    /** What an action printed, by name. */
+    /**
+     * The lines {@code =NAME VALUE} that an action of {@code volume.sh} printed, by name. The main
+     * names are:
+     *
+     * <p>{@code driver}: the host has a Docker volume of this name that skep has not marked as a
+     * complete copy. {@code unmarked}: that volume contains files. {@code unkept}: the keeper
+     * container is not running. {@code user}: a running container that mounts the volume, and its
+     * service. {@code leftover}: an interrupted transfer has left files.
+     */
     public record Answer(Map<String, List<String>> values) {
 
         static Answer of(Stream<String> lines) {
@@ -138,7 +147,10 @@ public record VolumeCopy(Address host, String root, String name) {
         run(context, "retire");
     }
 
-    /** Like {@link #retire}, for the only copy. The cause tells a later plan whether to bring it back. */
+    /**
+     * Like {@link #retire}, but for the only copy of a volume that is removed. The cause is stored
+     * with the old copy, and tells a later plan whether to bring it back.
+     */
     @RequiresEffect(Effect.RetiresData.class)
     void giveUp(ApplyContext context, String cause) throws RemoteException, InterruptedException {
         run(context, "give_up", cause);
@@ -202,7 +214,7 @@ public record VolumeCopy(Address host, String root, String name) {
         if (status != 0) {
             String reason = String.join("; ", messages.subList(Math.max(0, messages.size() - 3), messages.size()));
             throw new RemoteException(
-                    this + ": " + (reason.isBlank() ? "a command exited with " + status : reason), false);
+                    this + ": " + (reason.isBlank() ? "a command exited with " + status : reason), /* retryable= */ false);
         }
     }
 

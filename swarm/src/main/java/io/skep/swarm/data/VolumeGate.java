@@ -52,7 +52,12 @@ final class VolumeGate {
     private final List<SwarmService> services;
     private long generation;
 
-    /** @param generation the highest generation that any copy of these volumes is known to have */
+    /**
+     * Finds the services that mount the named volumes, and that either skep manages or a gate
+     * already constrains.
+     *
+     * @param generation the highest generation that any copy of these volumes is known to have
+     */
     VolumeGate(ApplyContext context, List<String> names, long generation) throws RemoteException, InterruptedException {
         this.context = context;
         this.names = names;
@@ -122,20 +127,24 @@ final class VolumeGate {
                 services.stream().map(SwarmService::name).toList());
         if (!others.isEmpty()) {
             throw new RemoteException(
-                            copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage", false)
+                            copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage", /* retryable= */ false)
                     .advising(NextStep.manual("Stop that container, or remove its service."));
         }
     }
 
-    /** Returns a generation above every earlier one. The time keeps it above those of hosts that cannot be asked. */
+    /**
+     * Returns a generation above every earlier one. It is at least the current time in seconds, so
+     * it also exceeds the generations of copies on hosts that do not respond.
+     */
     long nextGeneration() {
         generation = Math.max(generation + 1, context.now().getEpochSecond());
         return generation;
     }
 
     /**
-     * Stops the tasks, and waits until no container uses these copies. The forced update queues new tasks, whatever the restart
-     * policy and without its delay.
+     * Closes the gate, which stops the tasks, and waits until no container uses these copies. Also
+     * forces an update of each service, so that new tasks are waiting when the gate opens, whatever
+     * the service's restart policy and delay.
      */
     @RequiresEffect(Effect.InterruptsUsers.class)
     void close(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
@@ -178,7 +187,10 @@ final class VolumeGate {
         }
     }
 
-    /** Gives the gates to a host's node, or to none. Every other node loses them first. */
+    /**
+     * Removes the gate labels of the volumes from all other nodes, and then sets them on the node
+     * of {@code host}. If {@code host} is empty, no node keeps them.
+     */
     @RequiresEffect(Effect.InterruptsUsers.class)
     void label(Optional<Address> host, List<String> volumes) throws RemoteException, InterruptedException {
         List<String> keys = volumes.stream().map(LocalVolumeSpec::gate).toList();
@@ -193,6 +205,7 @@ final class VolumeGate {
                     });
                 }
             }
+            // Set the labels if there is a host. Nothing uses the result.
             return host.isPresent()
                     && manager.updateNode(id, spec -> {
                         keys.forEach(key -> spec.withObjectProperty("Labels").put(key, "true"));
@@ -202,7 +215,8 @@ final class VolumeGate {
     }
 
     /**
-     * Waits until these services run on a host. One that the node cannot take is left to its own update.
+     * Waits until these services run on a host. Skips jobs, and any service whose current placement
+     * rules the node out. Such a service stays down until it is updated.
      *
      * @throws ConvergenceException if a service does not come up
      */

@@ -17,7 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Brings volumes that belong together to one host, from wherever an earlier run has left each of them. Use it once. */
+/**
+ * Moves a group of volumes to one host during an apply, from wherever each is now, even after an
+ * interrupted move. An instance performs one move.
+ *
+ * <p>The data is first copied while the services run. Then the services stop, the remaining changes
+ * are copied, and the {@linkplain VolumeGate gate} opens on the new host. If the services fail
+ * there before they have written anything, the move is rolled back.
+ */
 final class VolumeMove {
 
     private final ApplyContext context;
@@ -27,7 +34,7 @@ final class VolumeMove {
     private final VolumeGate gate;
     private final List<VolumeTransfer> transfers = new ArrayList<>();
 
-    /** Every location has a copy. */
+    /** Prepares a move to {@code host}. Each of the locations must have a newest copy. */
     VolumeMove(ApplyContext context, List<VolumeLocation> locations, Address host)
             throws RemoteException, InterruptedException {
         this.context = context;
@@ -51,8 +58,11 @@ final class VolumeMove {
     }
 
     /**
+     * Performs the move.
+     *
      * @param start whether the services may run on the host
-     * @param unawaited the names of services that may not come up before their own update
+     * @param unawaited the names of the services not to wait for, because they may be unable to
+     *     start until they are updated
      */
     void run(boolean start, List<String> unawaited) throws RemoteException, InterruptedException {
         boolean active = locations.stream().allMatch(VolumeLocation::isActive);
@@ -63,6 +73,7 @@ final class VolumeMove {
                 transfers.add(new VolumeTransfer(context, source, host, gate));
             }
         }
+        // If all data is already on the host, only open the gate or make sure that the keepers run.
         if (transfers.isEmpty()) {
             if (start && !active) {
                 gate.open(sources());
@@ -76,7 +87,9 @@ final class VolumeMove {
             removeLeftovers();
             return;
         }
-        // Without a gate, the data may be parked on a host that lacks the services' other data.
+        // Decide whether the services may run on the source hosts while the data is copied. If the
+        // gate is closed, the data may only be parked there, and a service that also mounts other
+        // local volumes would find those empty.
         boolean mayRunAtSource = active || gate.hasOnlyDeclaredData();
         try {
             if (!active && mayRunAtSource) {
@@ -114,6 +127,10 @@ final class VolumeMove {
         }
     }
 
+    /**
+     * Stops the services, copies the last changes, and makes the new copies the newest. Rolls back
+     * on a failure.
+     */
     private void switchOver(boolean start, boolean mayRunAtSource) throws RemoteException, InterruptedException {
         if (!gate.services().isEmpty()) {
             context.progress("stopping "
@@ -137,7 +154,11 @@ final class VolumeMove {
         }
     }
 
-    /** No task has written to the new copies. The sources become the newest even if those cannot be erased. */
+    /**
+     * Rolls the move back: makes the sources the newest copies again, and then erases the new
+     * copies. If erasing fails, the sources still win. Call this only if no task has written to the
+     * new copies.
+     */
     @WithoutEffect("erases only the new copies, which no task has used")
     private void returnToSources(boolean mayRunAtSource) throws RemoteException, InterruptedException {
         if (mayRunAtSource) {
@@ -156,10 +177,15 @@ final class VolumeMove {
         }
     }
 
+    /**
+     * Handles services that did not come up on the new host, and returns the error to throw. Rolls
+     * the move back, unless a task may have written to the new copies.
+     */
     private RemoteException turnBack(ConvergenceException failure, boolean mayRunAtSource)
             throws RemoteException, InterruptedException {
         String former = transfers.getFirst().source().host().label();
         if (!mayHaveWrites()) {
+            // A task can write until it has stopped, so stop the tasks and check again.
             gate.close(targets());
             if (!mayHaveWrites()) {
                 returnToSources(mayRunAtSource);
@@ -198,7 +224,10 @@ final class VolumeMove {
         }
     }
 
-    /** An interrupted move may have left a partial copy and a key on any node. */
+    /**
+     * Removes the partial copies and transfer keys that an interrupted move may have left on any
+     * node.
+     */
     private void removeLeftovers() throws InterruptedException {
         for (Address node : context.outputs(Kinds.NODE).keySet()) {
             try {
@@ -215,7 +244,10 @@ final class VolumeMove {
         }
     }
 
-    /** Renames the copies on other hosts. Their generation is lower, so one that keeps its name does no harm. */
+    /**
+     * Turns the copies on all hosts but {@code host} into old copies, by renaming them. A failure
+     * is only a warning: such a copy has a lower generation, so it is never taken for the newest.
+     */
     static void retire(ApplyContext context, VolumeLocation location, Address host) throws InterruptedException {
         for (VolumeCopy old : location.copiesBeside(host)) {
             try {

@@ -10,15 +10,24 @@ import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
 /**
- * What the state remembers of a declared volume. The hosts' markers count for more, because a run can end before it records a move.
+ * What the state remembers of a declared volume. The markers that {@code volume.sh} keeps beside
+ * the data take precedence, because a run can be killed after it has moved a volume and before it
+ * has stored the move.
  *
- * @param holderId the driver's ID of the holder, which tells a machine without an engine from a new one
- * @param generation 0 unless the volume has held data that is still wanted
- * @param series the series of its snapshots; 0 if skep 0.3.0 created it
+ * @param holder the address of the host that had the data
+ * @param holderId the driver's ID of that host's machine. If the host has no engine, the ID tells
+ *     whether it is still the machine with the data or a new one.
+ * @param generation the generation of the holder's copy; 0 if the volume has had no data yet, or
+ *     its data was given up
+ * @param series the series of the volume's snapshots; 0 if skep 0.3.0 created the volume
  */
 public record VolumeOutputs(
         Optional<String> name, Optional<String> holder, String holderId, long generation, long series) {
 
+    /**
+     * The outputs of a volume whose data was given up on purpose, so that its absence is not
+     * reported as a loss.
+     */
     static final Entries RELEASED = Entries.NONE.with("generation", Values.number(0));
 
     private static final SpecReader<VolumeOutputs> READER = SpecReader.of(VolumeOutputs.class);
@@ -43,7 +52,11 @@ public record VolumeOutputs(
         return HostOutputs.of(context.outputs(host)).id().orElse("");
     }
 
-    /** A volume that has held data has no use for the snapshots that a copy of its cluster takes. */
+    /**
+     * Marks the snapshots that belong to a later volume of the same name, such as one in a second
+     * cluster that uses the same repository. A restore does not choose those by default. A volume
+     * that has had no data yet accepts them all.
+     */
     SnapshotListing judge(SnapshotListing listing) {
         return generation == 0
                 ? listing

@@ -44,6 +44,7 @@ final class VolumeRoutes {
     private final PlanContext context;
     private final VolumeSurvey survey;
     private final SortedMap<Address, LocalVolumeSpec> desired;
+    /** The hosts that the plan replaces or removes, in the order of their turns. */
     private final List<Address> leaving;
 
     /**
@@ -91,7 +92,9 @@ final class VolumeRoutes {
                         .anyMatch(change -> change instanceof Change.Delete || change instanceof Change.Forget);
     }
 
-    /** Returns whether the data is gone, or the user has given it up with its unreachable host. */
+    /**
+     * Returns whether the data is gone, or is on an unreachable host that the user has given up.
+     */
     static boolean isLost(PlanContext context, Address volume) {
         return LocalVolumeSpec.before(context, volume)
                 .filter(before -> before.status() == Status.LOST
@@ -99,7 +102,10 @@ final class VolumeRoutes {
                 .isPresent();
     }
 
-    /** The driver of a {@code generic} server cannot tell that it is dead, so only its engine is forgotten as unreachable. */
+    /**
+     * Returns whether the plan forgets an unreachable host. The {@code generic} driver cannot tell
+     * that a server is dead, so for such a host only the engine is forgotten, and that counts too.
+     */
     private static boolean isGivenUp(PlanContext context, Address host) {
         return context.change(host) instanceof Change.Forget
                 || (context.change(host.engine()) instanceof Change.Forget
@@ -114,6 +120,10 @@ final class VolumeRoutes {
                 && LocalVolumeSpec.before(context, volume).isPresent();
     }
 
+    /**
+     * Returns whether the host's turn is over before this leg. Also true for a host that does not
+     * leave at all.
+     */
     boolean hasLeftBy(Address host, Leg leg) {
         return leaving.indexOf(host) < leg.turn();
     }
@@ -160,14 +170,23 @@ final class VolumeRoutes {
                 services,
                 isKept(volume)
                         ? route(group, host)
-                        : List.of(new Leg(new TreeSet<>(Set.of(host)), host, false, leaving.indexOf(host) + 1)));
+                        : List.of(new Leg(new TreeSet<>(Set.of(host)), host, /* parked= */ false, leaving.indexOf(host) + 1)));
     }
 
+    /**
+     * Returns a service's spec as the refresh observed it, which is empty if the service was not
+     * found.
+     */
     static ServiceSpec running(PlanContext context, Address service) {
         return ServiceSpec.of(
                 context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE);
     }
 
+    /**
+     * Returns the legs to the destination: one evacuation whenever a host with the data leaves
+     * before the destination is ready, and then the final leg. Returns no legs if an evacuation
+     * finds no host.
+     */
     private List<Leg> route(Group group, Address destination) {
         SortedSet<Address> holders =
                 group.volumes().keySet().stream().map(this::holderOf).collect(Collectors.toCollection(TreeSet::new));
@@ -184,7 +203,7 @@ final class VolumeRoutes {
                 holders = new TreeSet<>(Set.of(evacuation.get().to()));
             }
         }
-        legs.add(new Leg(holders, destination, false, arrival));
+        legs.add(new Leg(holders, destination, /* parked= */ false, arrival));
         return legs;
     }
 
@@ -192,7 +211,11 @@ final class VolumeRoutes {
         return LocalVolumeSpec.before(context, volume).orElseThrow().hostAddress();
     }
 
-    /** Prefers a host with space, then one that can run the services, then one that does not have to be left again. */
+    /**
+     * Chooses the host on which the data waits while its holder is replaced. In order of
+     * importance, prefers a host with enough space, one that is in service, one that can run the
+     * services, and one whose own turn is not still to come.
+     */
     private Optional<Leg> evacuation(Group group, SortedSet<Address> holders, int turn) {
         List<Leg> candidates = new ArrayList<>();
         for (PlannedNode node : PlannedNode.all(context)) {
@@ -221,6 +244,10 @@ final class VolumeRoutes {
                 && ObservedNode.of(node.values()).isWorking();
     }
 
+    /**
+     * Returns whether all of the group's services could run on a node once it has the gates. A
+     * service with other local data cannot, because that data does not move.
+     */
     private boolean canRun(Group group, NodeView node) {
         List<String> gates = group.volumes().values().stream()
                 .map(volume -> LocalVolumeSpec.constraint(volume.name()))
@@ -240,7 +267,10 @@ final class VolumeRoutes {
         return survey.on(holderOf(volume), name).map(VolumeCopy.Answer::size);
     }
 
-    /** Returns why a leg is certain to fail. A host that is yet to be created cannot be asked. */
+    /**
+     * Returns why a leg is certain to fail, if it is. Nothing is known of a host that will have
+     * been replaced by then, so such a host has no obstacle.
+     */
     Optional<String> obstacle(Group group, Leg leg) {
         if (leaving.contains(leg.to()) && hasLeftBy(leg.to(), leg)) {
             return Optional.empty();
@@ -263,7 +293,11 @@ final class VolumeRoutes {
         return Optional.empty();
     }
 
-    /** Returns the names of the services whose present image a new node may not get, or that the plan removes. */
+    /**
+     * Returns the names of the services that a move must not wait for: those that the plan creates,
+     * replaces or removes, and those whose image it changes. The new node may be unable to get the
+     * image that such a service has now.
+     */
     List<String> unawaited(Group group) {
         return group.services().stream()
                 .filter(service -> context.change(service) instanceof Change.Update update
@@ -275,8 +309,11 @@ final class VolumeRoutes {
     }
 
     /**
-     * Returns a step for each leg. The first volume of a group takes all of them along, and the others' steps only record the
-     * result. An existing volume is first taken over where it is, because a move looks only for copies that skep has marked.
+     * Returns a step for each leg. The steps of a group's first volume move all volumes of the
+     * group, and the steps of the other volumes only record the result.
+     *
+     * <p>A volume that existed before it was declared gets one more step at the start, which takes
+     * it over where it is. A move looks only for copies that skep has marked.
      */
     List<Step> steps(Address volume) {
         Group group = groupOf(volume);
@@ -289,7 +326,7 @@ final class VolumeRoutes {
         if (isKept(volume)
                 && LocalVolumeSpec.before(context, volume).orElseThrow().status() == Status.UNDECLARED
                 && group.legs().stream().anyMatch(Leg::moves)) {
-            steps.add(PlaceVolume.of(volume, holderOf(volume), new PlaceVolume.Fields(own, "", false, List.of())));
+            steps.add(PlaceVolume.of(volume, holderOf(volume), new PlaceVolume.Fields(own, /* from= */ "", /* parked= */ false, List.of())));
         }
         for (Leg leg : group.legs()) {
             String from = leads && leg.moves()

@@ -51,6 +51,10 @@ final class VolumeServices {
         return found;
     }
 
+    /**
+     * Reports a service that cannot get a volume's constraint, because {@code ignore_changes} hides
+     * its constraints.
+     */
     private static void checkService(
             PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
         ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
@@ -84,7 +88,10 @@ final class VolumeServices {
         });
     }
 
-    /** A partial plan may move some of a service's volumes, and leave out the others. */
+    /**
+     * Warns if a plan with {@code -target} or {@code -exclude} moves only some of a service's
+     * volumes.
+     */
     private static Optional<Diagnostic> checkTogether(
             PlanContext context, Address address, ServiceSpec service, SortedMap<Address, LocalVolumeSpec> desired) {
         List<Address> mounted = desired.entrySet().stream()
@@ -111,6 +118,7 @@ final class VolumeServices {
                 .findFirst();
     }
 
+    /** Refuses to move a volume to a node that one of the service's own constraints rules out. */
     private static Optional<Diagnostic> checkConstraints(
             PlanContext context, Address address, ServiceSpec service, Address volume, LocalVolumeSpec spec) {
         PlannedSwarm swarm = new PlannedSwarm(context);
@@ -132,7 +140,11 @@ final class VolumeServices {
                         "Remove that constraint. skep keeps the service on the volume's host."));
     }
 
-    /** The swarm also knows of tasks on hosts that could not be asked for their volumes. */
+    /**
+     * Refuses to declare a new volume while the service has a task with that volume on another
+     * host. This uses the swarm's list of tasks, so it also covers hosts that could not be queried.
+     * If a host did report such data, {@link VolumeChecks} handles the case instead.
+     */
     private static Optional<Diagnostic> checkTasks(
             PlanContext context, Address address, Address volume, LocalVolumeSpec spec) {
         return otherHostWithTask(context, address, spec)
@@ -146,7 +158,11 @@ final class VolumeServices {
                         "To keep that data, set host = " + host + " and apply, and then change the host."));
     }
 
-    /** A service that lacks its constraint writes to a volume of the same name wherever it runs. */
+    /**
+     * Warns if a service runs without the volume's constraint, on another host than the volume's.
+     * It has been writing to a volume of the same name there, and leaves that data behind once it
+     * gets the constraint.
+     */
     private static Optional<Diagnostic> checkStrayTasks(
             PlanContext context, Address address, Address volume, LocalVolumeSpec spec) {
         if (context.change(volume) instanceof Change.Replace

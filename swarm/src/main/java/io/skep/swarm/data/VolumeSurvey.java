@@ -91,6 +91,10 @@ record VolumeSurvey(
         }
     }
 
+    /**
+     * Lists the snapshots of a volume that has backups, unless a host has a complete copy and so
+     * nothing is restored.
+     */
     private void listSnapshots(ReadContext context, Address volume, Map<Address, Entries> backups)
             throws InterruptedException {
         Entries backup = backups.get(volume.as(Kinds.BACKUP));

@@ -121,7 +121,10 @@ public final class VolumesAroundHosts implements OrderRule {
         return errors;
     }
 
-    /** A volume's last steps are those of its legs. */
+    /**
+     * Returns a volume's steps for the legs of its route. They come last, after any step that takes
+     * the volume over.
+     */
     private static List<Node> legSteps(StepGraph graph, Address volume, VolumeRoutes.Group group) {
         List<Node> steps = graph.steps(volume).stream()
                 .filter(node -> node.step() instanceof PlaceVolume || node.step() instanceof RestoreVolume)
@@ -129,6 +132,13 @@ public final class VolumesAroundHosts implements OrderRule {
         return steps.subList(Math.max(0, steps.size() - group.legs().size()), steps.size());
     }
 
+    /**
+     * Orders the step of one leg relative to the steps of its source and target hosts. It comes
+     * after the steps of a host whose turn is over, and before those of a host whose turn is still
+     * to come.
+     *
+     * @return false if the order would form a cycle
+     */
     private static boolean orderLeg(
             StepGraph graph, PlanContext context, VolumeRoutes routes, VolumeRoutes.Leg leg, Node step) {
         boolean ordered = true;
@@ -146,6 +156,7 @@ public final class VolumesAroundHosts implements OrderRule {
                     ordered &= graph.prefer(step, own.getLast()) || context.change(resource) instanceof Change.Update;
                 } else if (context.change(resource) instanceof Change.Create
                         && (resource.is(Kinds.PACKAGE) || resource.is(Kinds.RESTIC))) {
+                    // The host leaves later, but the move needs the programs that the plan installs on it.
                     graph.prefer(step, own.getLast());
                 } else {
                     ordered &= graph.prefer(own.getFirst(), step);
@@ -164,7 +175,10 @@ public final class VolumesAroundHosts implements OrderRule {
                 .toList();
     }
 
-    /** If the move fails, the volume's present host must still back it up. */
+    /**
+     * Delays the replacement of the backup until the volume has moved, so that the old host still
+     * backs it up if the move fails. This is impossible if the old host leaves.
+     */
     private static void keepBackupUntilMoved(StepGraph graph, PlanContext context, Address volume) {
         Address backup = volume.as(Kinds.BACKUP);
         if (context.change(backup) instanceof Change.Replace replace

@@ -71,8 +71,9 @@ public final class OwnerLabels {
 
     /** Returns the labels that the differences delete, in the form that {@link #remove} accepts. */
     public static Entries removedLabels(List<Difference> differences) {
-        // The keys of a map that is sensitive as a whole are not stored. Such a map differs as a whole only if skep set
-        // all its labels.
+        // If the whole label map was sensitive, the state does not have its keys, so the deleted
+        // labels cannot be named. Remove all of the user's labels instead. That is safe, because
+        // such a map differs as a whole only if skep set every label in it.
         if (differences.stream()
                 .anyMatch(difference ->
                         difference.path().equals("labels") && difference.before() instanceof Value.Secret)) {

@@ -37,7 +37,7 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     /** Returns the service with exactly this name, which a step expects to exist. */
     public static SwarmService require(EngineReader manager, String name) throws RemoteException, InterruptedException {
         return named(manager, name)
-                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
+                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", /* retryable= */ false));
     }
 
     @Override
@@ -162,7 +162,10 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return Set.of("paused", "rollback_paused").contains(updateState());
     }
 
-    /** Returns whether some tasks may have an earlier spec, which the next update of any kind replaces. */
+    /**
+     * Returns whether some tasks may still have an earlier spec. The next update of any kind
+     * replaces those tasks.
+     */
     public boolean hasUnfinishedUpdate() {
         return isUpdateInProgress() || isUpdatePaused();
     }

@@ -73,7 +73,10 @@ public record SwarmTask(JsonNode json) {
         return slotNumber() > 0 ? Long.toString(slotNumber()) : nodeId();
     }
 
-    /** Like {@link #slot()}, but knows that the slots of a replicated job start at 0, which the API leaves out. */
+    /**
+     * Like {@link #slot()}, but also correct for a replicated job. The slots of such a job start at
+     * 0, and the API omits the field for slot 0.
+     */
     public String slot(boolean ofReplicatedJob) {
         return ofReplicatedJob && !json.has("Slot") ? "0" : slot();
     }

@@ -40,9 +40,11 @@ final class ApiExchange {
     <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
             throws RemoteException, InterruptedException {
         try {
-            return exchange(request, true, timeout, handler);
+            return exchange(request, /* keepAlive= */ true, timeout, handler);
         } catch (RemoteException failure) {
-            // The engine may have stopped or lost its leader, so a search for a manager has to ask it again.
+            // The engine may have stopped or lost its leader. Drop its cached /info, so that the
+            // next search for a manager queries it again. A 404 is a normal answer, and suggests
+            // neither.
             if (!(failure instanceof EngineError error && error.status() == 404)) {
                 EngineReader.forgetInfo(connection);
             }
@@ -53,7 +55,7 @@ final class ApiExchange {
     /** Sends a request whose response may never end, and closes the stream when the handler returns. */
     <T> T stream(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
             throws RemoteException, InterruptedException {
-        return exchange(request, false, timeout, handler);
+        return exchange(request, /* keepAlive= */ false, timeout, handler);
     }
 
     private <T> T exchange(ApiRequest request, boolean keepAlive, Duration timeout, ResponseHandler<T> handler)
@@ -64,8 +66,9 @@ final class ApiExchange {
                 try {
                     return attempt.run(timeout, handler);
                 } catch (IOException e) {
-                    // The engine or the host may have restarted while the stream was idle. Only a read is safe to
-                    // repeat.
+                    // A reused stream may have broken while it was idle, for example because the
+                    // engine restarted. Try again on another stream, but only if no response has
+                    // begun and the request is a GET, which is safe to repeat.
                     if (!attempt.stream.isReused()
                             || attempt.status != 0
                             || !request.method().equals("GET")) {
@@ -77,16 +80,19 @@ final class ApiExchange {
             } catch (TimeoutException e) {
                 throw new RemoteException(
                         host + ": the engine did not respond to " + request + " " + TimeLimits.within(timeout),
-                        true,
+                        /* retryable= */ true,
                         e);
             } catch (IOException e) {
                 throw new RemoteException(
-                        host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
+                        host + ": Engine API request " + request + " failed: " + e.getMessage(), /* retryable= */ true, e);
             }
         }
     }
 
-    /** One request on one stream. Closing it releases the stream if the whole response was read, and else closes it. */
+    /**
+     * One request on one stream. Closing the attempt releases the stream for reuse if the whole
+     * response was read, and otherwise closes the stream.
+     */
     private static final class Attempt implements AutoCloseable {
 
         private final RemoteStream stream;
@@ -152,9 +158,15 @@ final class ApiExchange {
             return result;
         }
 
+        /**
+         * Reads the output of a command in a container while another thread sends the command's
+         * standard input.
+         */
         private <T> T readWhileSending(InputStream input, ResponseHandler<T> handler, HttpHead head, InputStream body)
                 throws IOException, RemoteException {
-            // Reading standard input would block a virtual thread's carrier, and may outlast the command.
+            // Use a platform thread, because reading standard input would block a virtual thread's
+            // carrier. Make it a daemon, because the read may still be blocked when the command has
+            // ended.
             CompletableFuture<IOException> unreadable = new CompletableFuture<>();
             Thread.ofPlatform().daemon().name("input").start(() -> send(input, unreadable));
             T result = handler.read(head, body);
@@ -165,7 +177,10 @@ final class ApiExchange {
             return result;
         }
 
-        /** Closing the stream's output tells the command that its input has ended. */
+        /**
+         * Copies the input to the stream, and then closes the stream's output to tell the command
+         * that its input has ended. A failure to read the input completes {@code unreadable}.
+         */
         private void send(InputStream input, CompletableFuture<IOException> unreadable) {
             byte[] buffer = new byte[ChunkedOutput.CHUNK_SIZE];
             try (OutputStream out = stream.out()) {
@@ -188,6 +203,7 @@ final class ApiExchange {
             }
         }
 
+        /** Discards the rest of the response, so that the stream can carry another request. */
         private void finish(InputStream body) throws IOException {
             if (body.read() >= 0) {
                 body.transferTo(OutputStream.nullOutputStream());

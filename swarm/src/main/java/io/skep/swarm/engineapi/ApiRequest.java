@@ -5,8 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * An HTTP/1.1 request to the Engine API. Each request uses a new connection, which is cheap because it is only a
- * channel on the open connection to the host.
+ * An HTTP/1.1 request to the Engine API. {@link ApiExchange} sends it.
  *
  * @param body the request body, or an empty string; never printed, because it may contain a token
  * @param auth the registry credentials; never printed

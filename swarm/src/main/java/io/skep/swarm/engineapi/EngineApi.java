@@ -101,7 +101,7 @@ public final class EngineApi extends EngineReader {
         follow(request, timeout, line -> {
             String error =
                     line.path("error").asString(line.at("/errorDetail/message").asString(""));
-            // Since Engine 27, the containerd store reports this failure as ordinary output.
+            // Since Engine 27, the containerd store reports a failure to unpack as ordinary output.
             String output = line.path("stream").asString("").strip();
             if (!error.isEmpty() || output.startsWith("Error unpacking image")) {
                 errors.add(error.isEmpty() ? output : error);
@@ -109,7 +109,7 @@ public final class EngineApi extends EngineReader {
             return true;
         });
         if (!errors.isEmpty()) {
-            throw new RemoteException(host() + ": " + String.join("; ", errors), false);
+            throw new RemoteException(host() + ": " + String.join("; ", errors), /* retryable= */ false);
         }
     }
 
@@ -123,7 +123,7 @@ public final class EngineApi extends EngineReader {
             throws RemoteException, InterruptedException {
         ApiRequest request = new ApiRequest(
                 "POST", withVersionPrefix(path), EngineJson.write(body), RegistryAuth.NONE, Optional.empty(), input);
-        streamOutput(request, false, timeout, listener);
+        streamOutput(request, /* tty= */ false, timeout, listener);
     }
 
     /** Replaces the object at a path. */

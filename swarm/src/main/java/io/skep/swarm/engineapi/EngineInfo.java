@@ -3,7 +3,10 @@ package io.skep.swarm.engineapi;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads an engine's {@code /info}, which {@code docker info} prints. A missing text is empty. */
+/**
+ * An engine's {@code /info}, which {@code docker info} prints. A text field that is missing reads
+ * as "".
+ */
 public record EngineInfo(ObjectNode json) {
 
     /** Returns the data root, or Docker's default if the engine reports none. */

@@ -33,6 +33,7 @@ public class EngineReader {
 
     private final String host;
     private final ApiExchange exchange;
+    /** The newest API version that the engine supports; null until the first response. */
     private volatile @Nullable ApiVersion engineVersion;
 
     /** Creates a client. The name {@code host} is used in messages. */
@@ -83,7 +84,11 @@ public class EngineReader {
     /** An engine's {@code /info}, and the API version that came with it. */
     private record SharedInfo(EngineInfo info, ApiVersion version) {}
 
-    /** Returns the {@code /info} that the run remembers of this engine, and otherwise asks for it. A wait must not use this. */
+    /**
+     * Returns this engine's {@code /info} from the connection's cache, or requests it if none is
+     * cached. Code that polls for a change must not use this method, because it would keep getting
+     * the cached answer.
+     */
     protected final EngineInfo recallInfo(ReadOnlyConnection connection) throws RemoteException, InterruptedException {
         SharedInfo shared = connection.recall(SharedInfo.class, () -> new SharedInfo(requestInfo(), newestVersion()));
         engineVersion = shared.version();
@@ -176,7 +181,7 @@ public class EngineReader {
         if (response instanceof ObjectNode object) {
             return object;
         }
-        throw new RemoteException(host + ": the engine's response to " + request + " is not a JSON object", false);
+        throw new RemoteException(host + ": the engine's response to " + request + " is not a JSON object", /* retryable= */ false);
     }
 
     /** Returns the JSON object at a path, or empty if the engine responds with 404. */
@@ -320,7 +325,7 @@ public class EngineReader {
             throw new RemoteException(
                     host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST
                             + " (Docker Engine 19.03). Set a newer engine version",
-                    false);
+                    /* retryable= */ false);
         }
         return version;
     }
@@ -336,7 +341,7 @@ public class EngineReader {
         try {
             return EngineJson.parse(readBody(body));
         } catch (IllegalArgumentException e) {
-            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", false, e);
+            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", /* retryable= */ false, e);
         }
     }
 
@@ -361,6 +366,7 @@ public class EngineReader {
         return bytes.toByteArray();
     }
 
+    /** Returns the next line that is not blank, or an empty string at the end of the stream. */
     private static String nextLine(InputStream body) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int nextByte = body.read();

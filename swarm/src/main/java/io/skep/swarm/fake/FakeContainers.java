@@ -63,7 +63,10 @@ public final class FakeContainers {
         changeListener.accept(this);
     }
 
-    /** Simulates a volume that a container has left on an engine that is no manager. It is not saved. */
+    /**
+     * Adds a local volume, as if a container had left it. Only an engine that is not a manager
+     * lists it, and it is not saved with the simulation.
+     */
     public synchronized void addLocalVolume(ObjectNode volume) {
         localVolumes.add(volume);
     }
@@ -203,8 +206,10 @@ public final class FakeContainers {
         }
     }
 
-    /** Returns the result of a {@code curl} command that requests {@code /info} from a Classic Swarm manager.
-     * That reports the engines that its discovery URL lists. */
+    /**
+     * Returns the result of a {@code curl} command that requests {@code /info} from a Classic Swarm
+     * manager. The simulated manager reports the engines that its discovery URL lists.
+     */
     synchronized CommandResult legacyInfo(String line) {
         Optional<ObjectNode> manager = containers.values().stream()
                 .filter(container -> container.path("State").path("Running").asBoolean(false))

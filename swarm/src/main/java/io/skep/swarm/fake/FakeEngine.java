@@ -63,6 +63,7 @@ public final class FakeEngine implements Connection {
     private final FakeSwarms swarms;
     private volatile Supplier<Map<String, String>> labels = Map::of;
     private final AtomicInteger restarts = new AtomicInteger();
+    /** Whether the host is unreachable. */
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
@@ -120,7 +121,10 @@ public final class FakeEngine implements Connection {
         }
     }
 
-    /** Returns whether this is an address, with or without the swarm's port, at which the node no longer is. */
+    /**
+     * Returns whether the host had this address before {@link #moveTo}. The address may include the
+     * swarm's port.
+     */
     boolean hasLeft(String endpoint) {
         return !formerAddresses.isEmpty() && formerAddresses.contains(endpoint.replace(":2377", ""));
     }
@@ -341,7 +345,7 @@ public final class FakeEngine implements Connection {
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException {
         if (silent) {
-            throw new RemoteException(name + ": no route to host", true);
+            throw new RemoteException(name + ": no route to host", /* retryable= */ true);
         }
         return routes.open(version);
     }
@@ -357,7 +361,7 @@ public final class FakeEngine implements Connection {
     @Override
     public CommandResult run(Command command) throws RemoteException {
         if (silent) {
-            throw new RemoteException(name + ": no route to host", true);
+            throw new RemoteException(name + ": no route to host", /* retryable= */ true);
         }
         commands.add(command.line());
         Optional.ofNullable(sideEffects.remove(command.line())).ifPresent(Runnable::run);

@@ -253,6 +253,8 @@ public final class FakeMember {
                 return isLocal ? Optional.of(create(body)) : Optional.empty();
             }
             boolean local = query.getOrDefault("scope", "").equals("local");
+            // This is a listing. Answer it here only if it filters by scope, as a listing of local
+            // networks does.
             if (!path.startsWith(PATH_PREFIX)) {
                 return EngineJson.parse(query.getOrDefault("filters", "{}")).has("scope")
                         ? Optional.of(FakeResponse.ok(EngineJson.array().addAll(byName.values())))

@@ -24,6 +24,9 @@ final class FakeObjects {
     private final FakeTasks tasks;
     private final FakeNetworks networks;
     private final FakeLogs logs;
+    /**
+     * How many more node listings show every node's state as unknown, as after a leader election.
+     */
     private int remainingUnknownListings;
 
     FakeObjects(
@@ -83,6 +86,7 @@ final class FakeObjects {
     }
 
     private FakeResponse list(String kind, JsonNode filters) {
+        // These filters accept names, so replace each name with the object's ID.
         for (String filtered : List.of("service", "node")) {
             for (int index = 0; index < filters.path(filtered).size(); index++) {
                 String name = filters.path(filtered).path(index).asString();

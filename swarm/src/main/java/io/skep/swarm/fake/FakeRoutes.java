@@ -68,6 +68,8 @@ final class FakeRoutes {
         engine.recordRequest(method + " " + target + " " + (body.isMissingNode() ? "" : EngineJson.write(body)));
         String[] parts = target.split("\\?", 2);
         String path = VERSION_PREFIX.matcher(parts[0]).replaceFirst("");
+        // Whether the request uses the API of Docker Engine 29 or later. A path without a version
+        // gets the newest API.
         boolean asks29 = path.equals(parts[0])
                 || ApiVersion.parse(parts[0].substring(2, parts[0].indexOf('/', 1)))
                                 .compareTo(API_OF_29)
@@ -88,6 +90,7 @@ final class FakeRoutes {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
         }
         FakeSwarm swarm = engine.swarm();
+        // The container of a task is not simulated, so derive its state from the task.
         if (swarm != null && path.matches("/containers/ctask\\w+/json")) {
             boolean running = swarm.objects("tasks").stream()
                     .map(SwarmTask::new)
@@ -135,7 +138,7 @@ final class FakeRoutes {
                 && (currentSwarm.isManager(member.nodeId()) || member.staleManagerRole())) {
             swarm.put("ControlAvailable", true);
             boolean hasLeader = currentSwarm.hasLeaderFor(member.nodeId());
-            swarm.set("Cluster", hasLeader ? currentSwarm.description(false) : EngineJson.object());
+            swarm.set("Cluster", hasLeader ? currentSwarm.description(/* includeTokens= */ false) : EngineJson.object());
             if (!hasLeader) {
                 swarm.put("Error", FakeRaft.NO_LEADER);
             }

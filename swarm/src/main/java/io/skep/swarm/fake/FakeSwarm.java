@@ -92,7 +92,10 @@ public final class FakeSwarm {
         return store.revision();
     }
 
-    /** Returns how many objects the simulation has gone through so far, which is what its time grows with. */
+    /**
+     * Returns how many objects the simulation has read so far, as a measure of its cost that needs
+     * no clock.
+     */
     public synchronized long work() {
         return store.reads();
     }
@@ -146,7 +149,10 @@ public final class FakeSwarm {
         return log;
     }
 
-    /** Disconnects a node's engine, which continues elsewhere. */
+    /**
+     * Disconnects a node's engine from this swarm, for example because it now belongs to another
+     * one.
+     */
     synchronized void detach(String nodeId) {
         engines.remove(nodeId);
         raft.markDirty(nodeId);
@@ -317,8 +323,10 @@ public final class FakeSwarm {
         return nodeId;
     }
 
-    /** Returns the swarm as a manager describes it. Each call advances a pending root CA rotation, after
-     * which the nodes learn the new root one by one. */
+    /**
+     * Returns the swarm as a manager describes it. Each call also advances a pending root CA
+     * rotation. Once the rotation has ended, each call makes one more node trust the new root.
+     */
     synchronized ObjectNode description(boolean includeTokens) {
         if (cluster.isRotating()) {
             raft.refresh();
@@ -410,7 +418,7 @@ public final class FakeSwarm {
 
     private FakeResponse handleClusterRequest(String request, Map<String, String> query, JsonNode body) {
         return switch (request) {
-            case "GET swarm" -> FakeResponse.ok(description(true));
+            case "GET swarm" -> FakeResponse.ok(description(/* includeTokens= */ true));
             case "GET swarm/unlockkey" -> FakeResponse.ok(EngineJson.object().put("UnlockKey", cluster.unlockKey()));
             case "POST swarm/update" -> cluster.update(query, (ObjectNode) body);
             default -> FakeResponse.notFound("page");

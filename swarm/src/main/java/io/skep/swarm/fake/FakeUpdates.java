@@ -21,7 +21,10 @@ final class FakeUpdates {
     /** Holds the number of slots to update, and of the new tasks that have failed. */
     private static final String PROGRESS = "UpdateProgress";
 
-    /** Marks a task that an update is waiting for. */
+    /**
+     * Marks a task that an update is waiting for. The value is the version of the spec that the
+     * update rolls out.
+     */
     private static final String AWAITED = "Awaited";
 
     private final FakeStore store;
@@ -51,13 +54,21 @@ final class FakeUpdates {
         return stateOf(service).equals("rollback_started");
     }
 
-    /** Updates as many of the slots as it can. Returns whether that failed, and the service has its previous spec again. */
+    /**
+     * Updates as many of the slots as it can.
+     *
+     * @param slots the tasks of each slot, with the newest last
+     * @return true if the update failed and was rolled back, so that the service has its previous
+     *     spec again
+     */
     boolean advance(ObjectNode service, List<List<ObjectNode>> slots) {
         if (stateOf(service).endsWith("paused")) {
             return false;
         }
         JsonNode config = service.path("Spec").path(isRollingBack(service) ? "RollbackConfig" : "UpdateConfig");
         boolean startsFirst = config.path("Order").asString("").equals("start-first");
+        // Sort the slots into those whose replacement began in an earlier round, and those that
+        // still need one.
         List<Replacement> batch = new ArrayList<>();
         Deque<List<ObjectNode>> outdated = new ArrayDeque<>();
         for (List<ObjectNode> slot : slots) {
@@ -75,6 +86,8 @@ final class FakeUpdates {
                 setStatus(service, "updating", "update in progress");
             }
         }
+        // Fill the batch and finish what can be finished, until a pass finishes nothing. A
+        // parallelism of 0 means no limit.
         int parallelism = config.isObject() ? config.path("Parallelism").asInt(0) : 1;
         int waiting;
         do {
@@ -103,6 +116,7 @@ final class FakeUpdates {
         return false;
     }
 
+    /** The old tasks of a slot, and the new task that replaces them. */
     private record Replacement(List<ObjectNode> old, ObjectNode task) {}
 
     /**
@@ -147,12 +161,20 @@ final class FakeUpdates {
         return true;
     }
 
-    /** A program that exits at once was "running" for a moment, unless the swarm waited for its health check. */
+    /**
+     * Returns whether a task has reached the state "running". A program that exits at once was
+     * "running" for a moment, unless the task was rejected or the swarm waited for its health
+     * check.
+     */
     private static boolean hasRun(JsonNode task) {
         String check = task.at("/Spec/ContainerSpec/Healthcheck/Test/0").asString("NONE");
         return FakeTasks.isRunning(task) || (!FakeTasks.state(task).equals("rejected") && check.equals("NONE"));
     }
 
+    /**
+     * Counts one more failed task, and returns whether the update has now exceeded its failure
+     * ratio.
+     */
     private static boolean exceedsFailureRatio(ObjectNode service, JsonNode config) {
         ObjectNode progress = service.withObjectProperty(PROGRESS);
         int failures = progress.path("Failures").asInt(0) + 1;
@@ -161,6 +183,10 @@ final class FakeUpdates {
                 > (float) config.path("MaxFailureRatio").asDouble(0);
     }
 
+    /**
+     * Pauses the update or starts a rollback, according to the failure action. Returns true for a
+     * rollback.
+     */
     private boolean giveUp(ObjectNode service, JsonNode config, JsonNode failed) {
         String cause = " due to failure or early termination of task " + FakeStore.idOf(failed);
         boolean rollsBack = config.path("FailureAction").asString("").equals("rollback");

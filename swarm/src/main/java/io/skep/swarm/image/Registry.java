@@ -16,7 +16,11 @@ import tools.jackson.databind.JsonNode;
 /** Looks up images in their registries through an engine. */
 public final class Registry {
 
-    /** The error codes of the distribution specification. The engine's status for them differs by version. */
+    /**
+     * The errors with which a registry says that it has no such image, from the distribution
+     * specification. The message is matched because the engine's HTTP status for these errors
+     * differs by version.
+     */
     private static final Pattern MISSING = Pattern.compile("manifest unknown|name unknown");
 
     private Registry() {}

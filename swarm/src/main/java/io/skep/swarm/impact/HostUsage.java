@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is in use on a host outside the swarm, for {@link StandaloneCollisions}. What cannot be read is left out, with a
- * warning.
+ * The containers, networks and ports that are in use on a host outside the swarm, for {@link
+ * StandaloneCollisions}. Anything that cannot be read is left out, with a warning.
  *
  * @param containers the running standalone containers
  * @param networks the names of the local networks that the query asks for
@@ -35,7 +35,7 @@ record HostUsage(Address host, List<HostUsage.Standalone> containers, List<Strin
 
         /** Returns the part of this query that a host without an engine can answer. */
         Query onlyPorts() {
-            return new Query(false, List.of(), ports);
+            return new Query(/* containers= */ false, List.of(), ports);
         }
     }
 
@@ -64,7 +64,9 @@ record HostUsage(Address host, List<HostUsage.Standalone> containers, List<Strin
 
         List<Standalone> containers = new ArrayList<>();
         List<PortHolder> ports = new ArrayList<>();
-        // A task on the host's network looks like any other program, and the plan may be about to replace it.
+        // A task on the host's network listens like any other program, and the plan may be about to
+        // replace that task. So if the host has such a task, no listener is certain to block the
+        // new tasks.
         boolean programMayBeTask = false;
         for (ListedContainer container : running) {
             if (container.isStandalone(context, host)) {
@@ -94,7 +96,10 @@ record HostUsage(Address host, List<HostUsage.Standalone> containers, List<Strin
                 .toList();
     }
 
-    /** A program on the loopback address counts too, because a published port is bound on all addresses. */
+    /**
+     * Returns the programs other than Docker that listen on these ports. A program on the loopback
+     * address counts too, because a published port is bound on all addresses.
+     */
     private static List<PortListener> readListeners(ReadContext context, Address host, Set<String> ports)
             throws InterruptedException {
         if (ports.isEmpty()) {
@@ -103,7 +108,7 @@ record HostUsage(Address host, List<HostUsage.Standalone> containers, List<Strin
         try {
             CommandResult result = context.connectReadOnly(host).query(PortListener.COMMAND);
             if (!result.isSuccess() && result.stdout().isBlank()) {
-                throw new RemoteException(result.stderr().strip(), false);
+                throw new RemoteException(result.stderr().strip(), /* retryable= */ false);
             }
             return PortListener.parse(result.stdout()).stream()
                     .filter(listener -> !listener.isDockers() && ports.contains(listener.ports()))

@@ -65,7 +65,10 @@ record ListedContainer(JsonNode json) {
         return !isTask() && !belongsToSkep(context, host);
     }
 
-    /** An imported container of a legacy swarm has no labels, so the state's IDs count too. */
+    /**
+     * Returns whether skep created or imported the container. An imported container of a legacy
+     * swarm has no labels of skep's, so it is recognized by its ID in the state.
+     */
     private boolean belongsToSkep(ReadContext context, Address host) {
         return HELPER_LABELS.stream().anyMatch(labels()::has)
                 || OwnerLabels.unmanagedReason(labels(), context.ownership()).isEmpty()

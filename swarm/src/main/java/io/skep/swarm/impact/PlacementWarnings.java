@@ -37,7 +37,8 @@ public final class PlacementWarnings implements PlanCheck {
     @Override
     public Optional<Record> survey(ReadContext context, SurveyScope scope)
             throws RemoteException, InterruptedException {
-        // The refresh has used a manager if any responds.
+        // If any manager responds, the refresh has already found and cached it, so no new search is
+        // needed.
         Optional<Managers.SearchResult.Reached> manager = Managers.remembered(context);
         return manager.isEmpty()
                 ? Optional.empty()
@@ -73,6 +74,7 @@ public final class PlacementWarnings implements PlanCheck {
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         PlannedSwarm swarm = new PlannedSwarm(context);
+        // Whether the plan removes every node, and so ends the swarm.
         boolean dissolved =
                 swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
         for (ServiceForecast forecast : swarm.services()) {
@@ -124,8 +126,9 @@ public final class PlacementWarnings implements PlanCheck {
     }
 
     /**
-     * Warns of the swarm's networks with the {@code bridge} driver. After a restart, an engine restores such a bridge,
-     * and then refuses to create it again for the next task.
+     * Warns about the swarm's networks that use the {@code bridge} driver, for a plan that restarts
+     * the only node without a drain. The restarted engine restores such a bridge, and then refuses
+     * to create it again for the next task.
      */
     private static Optional<Diagnostic> bridgeWarning(PlanContext context) {
         List<Address> bridges = context.addresses(Kinds.NETWORK).stream()
@@ -179,7 +182,10 @@ public final class PlacementWarnings implements PlanCheck {
                 .withHint("If the service still needs that data, keep the mount or copy the data first."));
     }
 
-    /** The usual hint is for a service of the topology whose node stays. */
+    /**
+     * Replaces the warning's hint where it does not apply. The default hint assumes that skep
+     * manages the service, and that the service's node stays in the swarm.
+     */
     private static Diagnostic withFittingHint(Diagnostic warning, ServiceForecast forecast, ServiceImpact impact) {
         if (!forecast.releasedHolders().isEmpty()) {
             return warning.withHint(

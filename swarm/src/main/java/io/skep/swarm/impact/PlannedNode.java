@@ -50,8 +50,10 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
                             .map(values -> fromAttributes(context, address, values, outputs)));
             nodes.add(of(context, address, before));
         }
+        // The surveyed nodes that remain are not managed by skep, so the plan leaves them as they
+        // are.
         surveyed.forEach((id, node) ->
-                nodes.add(new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), false)));
+                nodes.add(new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), /* hostDestroyed= */ false)));
         return nodes;
     }
 
@@ -82,12 +84,18 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
         return change instanceof Change.Delete || change instanceof Change.Replace;
     }
 
+    /**
+     * Returns what is known of a node before it joins: its engine's labels and its hostname, which
+     * is null if unknown.
+     */
     private static ObjectNode joining(PlanContext context, Address address) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         String name = context.spec(address.host())
                 .flatMap(host -> HostOutputs.of(host).name())
                 .orElse(address.label());
-        // skep names only the machines that its own drivers create.
+        // skep sets the hostname only of machines that its own drivers create. Any other server
+        // keeps its own hostname, which is known only if the survey has read it and the plan does
+        // not replace the server.
         boolean isNamed = context.spec(address.host())
                 .filter(host -> HostOutputs.of(host).isMadeElsewhere())
                 .isEmpty();
@@ -101,6 +109,10 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
         return node;
     }
 
+    /**
+     * Builds a node's document from its attributes and outputs, for a node that the survey does not
+     * have.
+     */
     private static NodeView fromAttributes(PlanContext context, Address address, Entries values, Entries outputs) {
         ObjectNode node = joining(context, address);
         NodeOutputs.of(outputs).nodeId().ifPresent(id -> node.put("ID", id));
@@ -119,6 +131,10 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
         return new NodeView(node);
     }
 
+    /**
+     * Gives the node the gate label of each declared volume on its host, and removes those of the
+     * other volumes. Does nothing if the node's labels are unknown, which a JSON null stands for.
+     */
     private static void putGates(ObjectNode node, Address address, Stream<LocalVolumeSpec> volumes) {
         volumes.forEach(volume -> {
             if (!new NodeView(node).labels().isNull()) {
@@ -144,7 +160,9 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
     private static ObjectNode withEngineLabels(PlanContext context, Address address, ObjectNode node) {
         ObjectNode engine = node.withObject("/Description/Engine");
         switch (context.change(address.engine())) {
-            // An interrupted update may have removed labels from the file that the engine has yet to read.
+            // After an interrupted update, the engine may still report labels that are already gone
+            // from its configuration file, and so are in no difference. Start from no labels in
+            // that case.
             case Change.Update update ->
                 NodeAttributes.putLabels(
                         context.isPending(update.address()) ? engine.removeAll() : engine,

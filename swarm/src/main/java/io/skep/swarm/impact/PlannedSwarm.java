@@ -26,7 +26,15 @@ public final class PlannedSwarm {
     private final PlanContext context;
     private final Optional<SwarmSurvey> survey;
     private final List<PlannedNode> nodes;
+    /**
+     * Whether a node joins or gets a new machine, so that skep has not read what that node will
+     * report.
+     */
     private final boolean hasNewHosts;
+    /**
+     * Whether the plan creates the swarm from nothing, so that it has no unmanaged nodes, labels or
+     * services.
+     */
     private final boolean isNew;
 
     public PlannedSwarm(PlanContext context) {
@@ -62,7 +70,11 @@ public final class PlannedSwarm {
                         || context.effects().interrupts(node.address().host()));
     }
 
-    /** Returns whether every service that the plan's changes of nodes could affect is known. */
+    /**
+     * Returns whether skep knows every service that the plan could affect by changing nodes. That
+     * is so if the swarm was surveyed, if it is new, or if the plan neither interrupts nor changes
+     * an existing node or its engine.
+     */
     boolean isFullyKnown() {
         return survey.isPresent()
                 || isNew
@@ -81,13 +93,13 @@ public final class PlannedSwarm {
         for (Address address : context.addresses(Kinds.SERVICE)) {
             Optional<Entries> before = context.valuesBefore(address);
             Optional<SwarmService> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
-            services.add(forecast(address, true, before, context.change(address), document));
+            services.add(forecast(address, /* managed= */ true, before, context.change(address), document));
         }
         surveyed.forEach((name, document) -> {
             Address address = Address.of(Kinds.SERVICE, name);
             Entries values = ServiceDocument.read(document.json(), Entries.NONE, Map.of(), Map.of());
             services.add(
-                    forecast(address, false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));
+                    forecast(address, /* managed= */ false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));
         });
         return services;
     }
@@ -106,17 +118,18 @@ public final class PlannedSwarm {
     }
 
     /**
-     * Returns the placement of a service without the constraints that skep cannot decide. If no node is known to
-     * satisfy one, its value may come from something that skep has not read: a label that was set by hand, or the name
-     * that a new host will report.
+     * Returns the placement of a service without the constraints that skep cannot decide. A
+     * constraint that no known node satisfies may still be met by something that skep has not read,
+     * such as a label that was set by hand, or the name that a new host will report.
      */
     public Placement placementOf(ServiceSpec service) {
         return Placement.of(service).retaining(this::isDecidable);
     }
 
     /**
-     * Like {@link #placementOf}, but also trusts what a refresh has left for new nodes: the hostnames that they have or will be
-     * given, and the roles and labels in a new swarm. That is enough for a warning, though not to refuse a plan.
+     * Like {@link #placementOf}, but also keeps the constraints that skep can probably decide for
+     * new nodes: those on the hostnames that the hosts have or will be given, and those on roles
+     * and labels in a new swarm. That is certain enough for a warning, but not to refuse a plan.
      */
     Placement expectedPlacementOf(ServiceSpec service) {
         boolean knowsNodes = context.survey(ServerSurvey.class).isPresent() && (survey.isPresent() || isNew);
@@ -132,7 +145,10 @@ public final class PlannedSwarm {
                 || nodes.stream().flatMap(PlannedNode::states).anyMatch(constraint::mayMatch);
     }
 
-    /** Some clouds add their domain to the name that skep gives a machine. */
+    /**
+     * Returns whether a constraint expects a node's name followed by a domain. It may turn out to
+     * match, because some clouds add their domain to the name that skep gives a machine.
+     */
     private boolean mayBeQualifiedName(Constraint constraint) {
         return nodes.stream()
                 .flatMap(node -> node.after().stream())

@@ -42,7 +42,7 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
             throws RemoteException, InterruptedException {
         SortedSet<String> names = new TreeSet<>();
         for (Address host : swarm.responding()) {
-            HostEngines.reader(context, host).containers(false).stream()
+            HostEngines.reader(context, host).containers(/* all= */ false).stream()
                     .map(container ->
                             container.labels().path(SERVICE_NAME_LABEL).asString(""))
                     .filter(name -> !name.isEmpty())

@@ -47,7 +47,7 @@ final class ServiceForecast {
     /** The nodes that may hold the service's data. */
     private final List<PlannedNode> holders;
 
-    /** The nodes that may run its tasks. */
+    /** The holders that may be running the service's tasks before the plan. */
     private final List<PlannedNode> hosts;
 
     /** Creates a forecast. {@code taskNodes} has the IDs of the nodes that ran the tasks, if those were read. */
@@ -89,6 +89,8 @@ final class ServiceForecast {
 
     ServiceImpact impact() {
         List<TaskStop> effects = effects();
+        // Find the data that is tied to a node: the local mounts, except declared volumes and file
+        // server shares.
         List<String> mounted = LocalVolumes.of(before).names().stream()
                 .filter(name -> !staysWithDeclaredVolume(name))
                 .toList();
@@ -104,6 +106,7 @@ final class ServiceForecast {
         if (isMovedToAnotherNetwork() && attributes.stream().noneMatch(name -> name.startsWith("network"))) {
             attributes.add("networks");
         }
+        // Data on a file server is at risk too if the plan destroys that server.
         List<String> atRisk = mounted.stream()
                 .filter(name -> volumes.names().contains(name)
                         || shares.lostServers(name).findAny().isPresent())
@@ -125,7 +128,10 @@ final class ServiceForecast {
                 isUnplaceable(effects));
     }
 
-    /** Returns the anonymous volumes with data whose tasks may end. A new constraint that their node meets ends none. */
+    /**
+     * Returns the anonymous volumes that hold data and would be erased, because the plan may end
+     * their tasks. A new constraint does not end a task whose node meets it.
+     */
     List<String> anonymous(List<TaskStop> effects) {
         boolean ends = effects.stream().anyMatch(effect -> effect != TaskStop.RELOCATE)
                 || !evicting().isEmpty()
@@ -183,7 +189,11 @@ final class ServiceForecast {
                 .toList();
     }
 
-    /** A task on a node that already breaks its constraints stays there only until the node is updated or activated. */
+    /**
+     * Returns whether the node already breaks the service's constraints, and the plan changes the
+     * node or its engine. A task survives on such a node only until the node is next updated or
+     * activated.
+     */
     private boolean isStrayOn(PlannedNode node) {
         return node.before().filter(placementBefore::satisfiesConstraints).isEmpty()
                 && !(swarm.context().change(node.address()) instanceof Change.NoOp
@@ -194,7 +204,11 @@ final class ServiceForecast {
         return swarm.context().effects().has(node.address().host(), Effect.DeletesMachine.class);
     }
 
-    /** Returns the servers that may hold the service's data, and that the plan lets go of without deleting them. */
+    /**
+     * Returns the <em>released</em> servers that may hold the service's data. A server is released
+     * if the plan removes or replaces its host but does not delete the machine, as with the {@code
+     * generic} driver.
+     */
     List<PlannedNode> releasedHolders() {
         return holders.stream()
                 .filter(node -> node.hostDestroyed() && !losesMachine(node))
@@ -202,8 +216,9 @@ final class ServiceForecast {
     }
 
     /**
-     * Returns whether the service is constrained to the host name of a server that the plan lets go of. That server keeps its name, so
-     * a successor whose name is unknown is not expected to have it.
+     * Returns whether the service is constrained to the hostname of a {@linkplain #releasedHolders
+     * released} server, and to no remaining node's. The released server keeps its name, so a
+     * successor is not expected to have that name.
      */
     boolean isPinnedToReleasedServer() {
         return Placement.of(after).constraints().stream()
@@ -227,7 +242,10 @@ final class ServiceForecast {
                 : Optional.empty();
     }
 
-    /** Replacing a network updates every managed service on it, even one that the plan leaves out. */
+    /**
+     * Returns whether the plan replaces one of the service's networks. That updates every managed
+     * service on the network, even a service that {@code -target} or {@code -exclude} leaves out.
+     */
     private boolean isMovedToAnotherNetwork() {
         PlanContext context = swarm.context();
         if (!managed
@@ -299,14 +317,19 @@ final class ServiceForecast {
         List<String> declared = LocalVolumeSpec.desired(swarm.context()).values().stream()
                 .map(LocalVolumeSpec::name)
                 .toList();
-        // A declared volume that the plan removes is a loss, and one whose service is removed is still looked after.
+        // Leave out a declared volume in two cases. If the plan removes the volume, that is
+        // reported as a loss instead. If the plan removes the service, skep still manages the
+        // volume.
         return new LocalVolumes(LocalVolumes.unmountedBy(before, after).names().stream()
                 .filter(name -> !before.constraints().contains(LocalVolumeSpec.constraint(name))
                         || (update.after().isPresent() && declared.contains(name)))
                 .toList());
     }
 
-    /** Returns whether what is {@link #unmounted} may turn out to be mounted still. */
+    /**
+     * Returns whether a mount's source is unknown until apply, so that {@link #unmounted} may list
+     * data that stays mounted.
+     */
     boolean hasUnknownMountSource() {
         return after.mounts().stream().anyMatch(mount -> mount.source().isUnknown());
     }
@@ -327,6 +350,9 @@ final class ServiceForecast {
             // The tasks of a global service never move, but one may end while another starts on a further node.
             return !hosts.containsAll(receivers) && hosts.stream().anyMatch(this::mayEndForGood);
         }
+        // A task can move when its node is interrupted or evicts it, under the new or the old
+        // placement, or when the update replaces it. Scaling down can stop the task on the node
+        // with the data.
         List<PlannedNode> displacing =
                 Stream.concat(interrupted().stream(), evicting().stream()).toList();
         return canMove(displacing, receivers)
@@ -350,6 +376,10 @@ final class ServiceForecast {
                 .isPresent();
     }
 
+    /**
+     * Returns whether the node may lose its task permanently: it leaves, is drained, or breaks a
+     * constraint.
+     */
     private boolean mayEndForGood(PlannedNode node) {
         return node.after()
                         .filter(state -> !state.mayBe("drain") && placementAfter.satisfiesConstraints(state))
@@ -358,8 +388,9 @@ final class ServiceForecast {
     }
 
     /**
-     * Returns the nodes on which the service's own update replaces tasks. Only here does it count where the tasks were
-     * found: constraining a service to the node that has its data must not look like a risk to that data.
+     * Returns the nodes on which the service's own update replaces tasks. Unlike the rest of the
+     * forecast, this considers only the nodes where tasks were found, if any were. Otherwise,
+     * constraining a service to the node that has its data would look like a risk to that data.
      */
     private List<PlannedNode> replacedOn(List<TaskStop> effects) {
         List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
@@ -368,6 +399,8 @@ final class ServiceForecast {
         if (effects.contains(TaskStop.RESTART) || effects.contains(TaskStop.REPLACE)) {
             return running;
         }
+        // The update does not restart every task. It replaces only those whose node may break the
+        // new constraints.
         Placement exact = Placement.of(after);
         return update.attributes().isEmpty()
                 ? List.of()
@@ -377,18 +410,25 @@ final class ServiceForecast {
                         .toList();
     }
 
+    /** Returns the nodes that may be given a task of the service during the apply. */
     private List<PlannedNode> receivers(Placement placement) {
         return swarm.nodes().stream().filter(node -> node.mayReceive(placement)).toList();
     }
 
-    /** Returns whether a task can leave one of the first nodes for another one among the second. */
+    /**
+     * Returns whether a task can move from a node in {@code from} to a different node in {@code
+     * to}.
+     */
     private static boolean canMove(List<PlannedNode> from, List<PlannedNode> to) {
         return from.stream()
                 .anyMatch(origin ->
                         to.stream().anyMatch(target -> !target.address().equals(origin.address())));
     }
 
-    /** Returns whether the plan deploys the service, or takes nodes from it, so that some task has no node. */
+    /**
+     * Returns whether some task will have no node after the apply. Returns false if the plan
+     * neither deploys the service nor stops any of its tasks.
+     */
     private boolean isUnplaceable(List<TaskStop> effects) {
         if (update.after().isEmpty()
                 || !after.hasLastingTasks()

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * What a plan may do to the tasks and the data of one service. It is an upper bound, and holds no sensitive value.
  *
  * @param service the service's address; for one that skep does not manage, {@code service.} and its name
+ * @param managed whether skep manages the service
  * @param effects every way in which the plan may stop tasks, the most sweeping first
  * @param attributes the changed attributes that make an update replace tasks
  * @param volumes all of the service's local volumes and bind mounts
@@ -92,7 +93,10 @@ public record ServiceImpact(
         return leftBehind.stream().filter(name -> name.startsWith(ANONYMOUS)).toList();
     }
 
-    /** Returns the rest of {@link #leftBehind}. */
+    /**
+     * Returns the data of {@link #leftBehind} that stays on its node: everything but the anonymous
+     * volumes.
+     */
     public List<String> stranded() {
         return leftBehind.stream().filter(name -> !name.startsWith(ANONYMOUS)).toList();
     }

@@ -17,9 +17,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The {@code mount} settings that attach a file server to a host, as they are before a plan. Their data is on no node. */
+/**
+ * The {@code mount} settings that attach a file server to a host, as they are before a plan. A bind
+ * mount inside such a share keeps its data on the file server, so a task can change nodes without
+ * leaving that data behind.
+ */
 record SharedMounts(PlanContext context, List<Share> shares) {
 
+    /**
+     * Captures the server of a device: group 1 for SMB's {@code //server/share}, group 2 for NFS's
+     * {@code server:/path}.
+     */
     private static final Pattern SERVER = Pattern.compile("//([^/]+)/.*|\\[?([^/]+?)]?:/.*");
 
     private record Fields(String host, MaybeKnown<String> path, MaybeKnown<String> device) {

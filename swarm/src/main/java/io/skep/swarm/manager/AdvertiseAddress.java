@@ -43,7 +43,7 @@ public final class AdvertiseAddress {
         }
         String address = defaultAddress(context, host)
                 .orElseThrow(() -> new RemoteException(
-                        host.label() + ": the host's address is unknown. Set advertise_addr", false));
+                        host.label() + ": the host's address is unknown. Set advertise_addr", /* retryable= */ false));
         return isIpAddress(address) ? address : resolveOnHost(context, host, address);
     }
 
@@ -53,10 +53,12 @@ public final class AdvertiseAddress {
      */
     static void awaitPrivateAddress(ApplyContext context, Address host) throws RemoteException, InterruptedException {
         HostOutputs outputs = HostOutputs.of(context.outputs(host));
-        // The address that skep connects to answers, even if it is translated on the way.
+        // Do not wait for the address that skep connects to. It evidently works, even if NAT keeps
+        // it off the host's interfaces.
         Optional<String> awaited = outputs.internalAddress()
                 .filter(address -> isIpAddress(address) && !outputs.address().equals(Optional.of(address)));
-        // For a machine that skep did not create, the topology may state a translated private address.
+        // Do not wait on a machine that skep did not create either. Its private address comes from
+        // the topology, and may be a NAT address that no interface ever gets.
         if (awaited.isEmpty() || outputs.isMadeElsewhere()) {
             return;
         }
@@ -69,7 +71,7 @@ public final class AdvertiseAddress {
                 throw new RemoteException(
                                 host.label() + ": no interface has got the private address " + awaited.get() + " "
                                         + TimeLimits.within(INTERFACE_TIMEOUT) + ", so other nodes could not reach it",
-                                false)
+                                /* retryable= */ false)
                         .advising(NextStep.manual("Reboot the host, or configure its private interface, and apply"
                                 + " again. To use another address, or a translated one, set advertise_addr in its"
                                 + " swarm block."));
@@ -94,20 +96,22 @@ public final class AdvertiseAddress {
             throw new RemoteException(
                     host.label() + ": the host name " + name
                             + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
-                    false);
+                    /* retryable= */ false);
         }
         return fields[0];
     }
 
     /**
-     * Returns whether the member's address has changed.
+     * Returns whether the member's address has changed, so that the node must leave the swarm and
+     * join it again.
      *
      * @param nodeSpec the spec with which the node joined
      */
     public static boolean hasMoved(ReadContext context, Address host, Membership membership, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         String advertised = membership.address();
-        // The only manager cannot leave and rejoin. It gets its new address in place.
+        // A swarm's only manager cannot leave and rejoin. ForcedCluster.readvertise changes its
+        // address instead.
         if (membership.isInactive() || advertised.isEmpty() || membership.isOnlyManager()) {
             return false;
         }
@@ -119,6 +123,8 @@ public final class AdvertiseAddress {
                 && defaultAddress(context, host).filter(advertised::equals).isPresent()) {
             return false;
         }
+        // A configured interface or subnet must still resolve to the advertised address. Without
+        // one, it is enough that the host still has that address.
         HostAddresses current = HostAddresses.read(context, host);
         return !current.addresses().isEmpty()
                 && (configured.isPresent()

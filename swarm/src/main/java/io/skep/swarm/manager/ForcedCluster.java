@@ -37,8 +37,8 @@ public final class ForcedCluster {
     }
 
     /**
-     * Makes a working only manager advertise the address that its spec resolves to, if it has lost the one that it
-     * advertises. The engine accepts a new address only together with a new cluster.
+     * Gives a swarm's only manager a new advertised address, if its host no longer has the old one.
+     * This forces a new cluster, because the engine accepts a new address in no other way.
      */
     public static void readvertise(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
@@ -52,7 +52,7 @@ public final class ForcedCluster {
             throw new RemoteException(
                             host.label() + " still advertises " + before.address()
                                     + ", and an autolocked manager would lose its swarm if that address were changed (moby/moby#36852)",
-                            false)
+                            /* retryable= */ false)
                     .advising(
                             NextStep.manual("Set autolock = false until the next apply has succeeded."),
                             NextStep.skep("apply", "-target=" + Cluster.ADDRESS),
@@ -74,7 +74,10 @@ public final class ForcedCluster {
                 Membership::describe);
     }
 
-    /** Returns the part of the swarm's stored spec that the request needs. */
+    /**
+     * Returns the settings that are fixed at initialization, which {@link #initRequest} must send
+     * again.
+     */
     public static Entries immutableSettings(Entries spec) {
         Entries settings = Entries.NONE;
         for (String name : List.of("default_addr_pool", "subnet_size", "data_path_port")) {

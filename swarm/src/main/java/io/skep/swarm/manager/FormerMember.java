@@ -13,8 +13,12 @@ import io.skep.swarm.engineapi.NodeView;
 import java.util.Optional;
 
 /**
- * Detects a host that has this swarm's ID but is no longer one of its nodes, because a recovery or a restore continued
- * the swarm without it. Enough such managers elect a leader of their own, and run a second swarm with the same ID.
+ * Detects a host that has this swarm's ID but is no longer one of its nodes.
+ *
+ * <p>For example, two of three managers go down, and the user recovers the swarm on the third. When
+ * the two return, they still have the old Raft log. Together they elect a leader of their own, and
+ * run a second swarm with the same ID. A restore from a backup can leave hosts behind in the same
+ * way.
  */
 public final class FormerMember {
 
@@ -62,11 +66,14 @@ public final class FormerMember {
         if (identity.get().isManager()) {
             keepRaftLog(context, node, engine.info().dataRoot(), identity.get().nodeId());
         }
-        engine.leaveSwarm(true);
+        engine.leaveSwarm(/* force= */ true);
         return true;
     }
 
-    /** Copies the Raft log, which may be the only one with the changes that the swarm did not receive. */
+    /**
+     * Copies a former manager's Raft log before leaving erases it. That log may hold the only
+     * record of changes that the current swarm never received.
+     */
     private static void keepRaftLog(ApplyContext context, Address node, String dataRoot, String nodeId)
             throws RemoteException, InterruptedException {
         String suffix = "rejoin-" + nodeId;
@@ -77,7 +84,7 @@ public final class FormerMember {
                             node.label()
                                     + " did not leave its previous swarm, because its Raft log could not be copied to "
                                     + path + ": " + result.stderr().strip(),
-                            false)
+                            /* retryable= */ false)
                     .advising(NextStep.manual("Fix the cause, such as a full disk."));
         }
         context.progress("warning: the previous Raft log of " + node.label() + " is kept as " + path

@@ -70,6 +70,8 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
 
     /** Returns whether the text is an IP address rather than an interface name or a subnet. */
     static boolean isIpLiteral(String text) {
+        // Digits and dots are IPv4. Two or more colons are IPv6, whereas a single colon precedes a
+        // port.
         return !text.contains("/") && (text.matches("[0-9.]+") || text.indexOf(':') != text.lastIndexOf(':'));
     }
 
@@ -78,6 +80,8 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
         if (isIpLiteral(text)) {
             return text;
         }
+        // A subnet selects the first address inside it, except on Docker's bridges. Any other text
+        // names an interface.
         Optional<Cidr> subnet = Cidr.parseIpv4(text);
         Optional<String> found = addresses.stream()
                 .filter(candidate -> subnet.isPresent()
@@ -98,7 +102,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
                         + addresses.stream()
                                 .map(candidate -> candidate.address() + " (" + candidate.device() + ")")
                                 .collect(Collectors.joining(", ")),
-                false));
+                /* retryable= */ false));
     }
 
     /** Resolves the text like {@link #resolve} and appends the port that follows it, or the default swarm port. */

@@ -51,8 +51,12 @@ public final class HostEngines {
     }
 
     /**
-     * A client for reads outside a step, which share the {@code /info} that a plan remembers. In any command, a manager without a leader takes five to ten seconds for each {@code /info}, so its answer is
-     * shared by the reads that follow soon after.
+     * A client for reads outside an apply step, which avoids repeated requests for {@code /info} in
+     * two ways.
+     *
+     * <p>During a plan, all readers share the answer that the connection has cached. And in any
+     * command, the answer of a manager without a leader is reused for a short time, because such a
+     * manager takes five to ten seconds to answer.
      */
     private static final class RefreshReader extends EngineReader {
         private static final Duration REUSE = Duration.ofSeconds(15);
@@ -82,6 +86,7 @@ public final class HostEngines {
                 return earlier.info();
             }
             EngineInfo info = recallInfo(connection);
+            // A manager that cannot report its swarm's ID has no leader.
             if (info.isManager() && info.swarm().id().isEmpty()) {
                 answers.put(host, new Answer(info, context.now().plus(REUSE)));
             }

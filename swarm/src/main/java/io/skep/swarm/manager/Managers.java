@@ -62,18 +62,23 @@ public final class Managers {
 
             /** Returns this as a retryable error. */
             public RemoteException error() {
-                return new RemoteException(reason, true).advising(nextSteps);
+                return new RemoteException(reason, /* retryable= */ true).advising(nextSteps);
             }
         }
     }
 
     /**
-     * A manager that took over from one in the state but is not listed as a manager there. It is cached so that
-     * searches still find it after its predecessor has been refreshed and before its own node is.
+     * A manager that the state does not list as one, such as a node that was promoted outside skep.
+     * A search learns of it from a demoted manager. It is cached because the refresh then records
+     * that demotion, and later searches would have no manager to start from until the promoted node
+     * is refreshed too.
      */
     private record Successor(Address host) {}
 
-    /** A search that failed, and what was known of the managers' hosts at the time. */
+    /**
+     * A search that failed. {@code hosts} has each candidate's outputs at the time, and whether it
+     * was gone.
+     */
     private record FailedSearch(Map<Address, List<Object>> hosts, SearchResult.Unavailable result) {}
 
     /** An operation performed through a manager. It must be safe to repeat through another manager. */
@@ -195,7 +200,10 @@ public final class Managers {
         return find(context) instanceof SearchResult.NoSwarm;
     }
 
-    /** Searches for a manager that responds, without retrying. */
+    /**
+     * Searches for a manager that responds, without retrying. If none does, the result says why:
+     * the managers have no leader, none can start swarm mode, none responds, or there is no swarm.
+     */
     public static SearchResult find(ReadContext context) throws InterruptedException {
         List<String> failures = new ArrayList<>();
         boolean anyLocked = false;
@@ -206,7 +214,10 @@ public final class Managers {
         NavigableSet<Address> stored = storedManagers(context);
         context.cache().get(Successor.class).ifPresent(successor -> stored.add(successor.host()));
         List<Address> hosts = new ArrayList<>(newestFirst(context, candidateHosts(context, stored)));
+        // Only the failures of the known managers count. Any other candidate is a guess, so its
+        // failure proves nothing.
         Collection<Address> authoritative = stored.isEmpty() ? List.copyOf(hosts) : stored;
+        // The list grows during the loop, when a demoted manager names its successors.
         for (int index = 0; index < hosts.size(); index++) {
             Address host = hosts.get(index);
             boolean isAuthoritative = authoritative.contains(host);
@@ -271,7 +282,10 @@ public final class Managers {
                                 context, authoritative, anyLocked ? Autolock.UNLOCK_STEPS : List.of(BRING_BACK)));
     }
 
-    /** Prepends the apply that saves new addresses, because the commands that repair a swarm use those in the state. */
+    /**
+     * If some of the hosts have new addresses, puts an apply that stores them before the other
+     * steps. The commands that repair a swarm connect to the addresses in the state.
+     */
     private static List<NextStep> afterSavingAddresses(
             ReadContext context, Collection<Address> hosts, List<NextStep> steps) {
         List<String> targets = hosts.stream()
@@ -304,14 +318,14 @@ public final class Managers {
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
     public static <T> T executeOnce(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
-        RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", false);
+        RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", /* retryable= */ false);
         for (Address host : newestFirst(context, candidateHosts(context))) {
             EngineReader engine;
             try {
                 engine = openManager(context, host);
             } catch (RemoteException e) {
                 // Treat every failure as retryable: try the next manager now, and this one again later.
-                lastError = new RemoteException(ErrorText.of(e), true, e);
+                lastError = new RemoteException(ErrorText.of(e), /* retryable= */ true, e);
                 continue;
             }
             try {
@@ -327,8 +341,9 @@ public final class Managers {
     }
 
     /**
-     * An older engine neither shows nor keeps the fields of a newer one. An update through it would erase them, and a plan
-     * would miss what an apply has written.
+     * Sorts the hosts by API version, newest first. An older engine drops the fields that only
+     * newer ones know, so an update through it would erase them, and a plan would not see what an
+     * apply has written.
      */
     private static List<Address> newestFirst(ReadContext context, Collection<Address> hosts) {
         return hosts.stream()
@@ -346,7 +361,7 @@ public final class Managers {
         Membership membership = Membership.of(engine);
         Optional<String> reason = unusableReason(context, host, membership);
         if (reason.isPresent()) {
-            throw new RemoteException(reason.get(), true)
+            throw new RemoteException(reason.get(), /* retryable= */ true)
                     .advising(membership.isLocked() ? Autolock.UNLOCK_STEPS : List.of());
         }
         return engine;
@@ -426,7 +441,10 @@ public final class Managers {
         return context.cache().get(SearchResult.Reached.class);
     }
 
-    /** Returns the manager with a client that lists objects once, and keeps it for the later reads of this refresh. */
+    /**
+     * Caches the manager for the later reads of this refresh. Returns it with a client that lists
+     * objects only once.
+     */
     public static SearchResult.Reached remember(ReadContext context, SearchResult.Reached reached) {
         return remembered(context)
                 .filter(known -> known.host().equals(reached.host()))

@@ -70,7 +70,10 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 .with(DATA_PATH, nodeSpec.get(DATA_PATH));
     }
 
-    /** Returns a new body for {@code POST /swarm/init}, with the addresses and the swarm's settings that are fixed then. */
+    /**
+     * Returns a new body for {@code POST /swarm/init}, with the addresses and the settings that
+     * cannot change later.
+     */
     public ObjectNode toInitRequest(Entries swarmSpec) {
         ObjectNode document = toRequestBody();
         new DocumentWriter(swarmSpec, document)

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * The settings of a node: those in its host's {@code swarm} block, or those that a refresh observed.
  *
  * @param role {@link #MANAGER} or {@link #WORKER}; unset if there is no such node
+ * @param exclusive whether to remove the node labels that the topology does not set
  */
 public record NodeSpec(
         MaybeKnown<String> role,
@@ -39,7 +40,7 @@ public record NodeSpec(
                     .assumedIfUnknown(),
             defaulted(
                     "labels",
-                    new Type.MapOf(new Type.Text(), true),
+                    new Type.MapOf(new Type.Text(), /* shared= */ true),
                     Entries.NONE,
                     "Node labels, for use in placement constraints."),
             defaulted(
@@ -99,7 +100,10 @@ public record NodeSpec(
         return availability.mayBe("active");
     }
 
-    /** Returns whether the node is known to be drained. No plan drains a node for a value that may turn out otherwise. */
+    /**
+     * Returns whether the availability is known to be {@code drain}. An unknown value does not
+     * count, so that no plan drains a node that may turn out to be active.
+     */
     public boolean isDrained() {
         return availability.is("drain");
     }

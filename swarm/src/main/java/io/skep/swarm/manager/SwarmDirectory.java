@@ -37,7 +37,10 @@ public final class SwarmDirectory {
                 .withTimeout(Duration.ofMinutes(10));
     }
 
-    /** Returns the step with which the user takes a host out of its swarm and keeps that swarm's data. */
+    /**
+     * Returns a command for the user that takes a host out of its swarm, by renaming the {@code
+     * swarm} directory.
+     */
     @WithoutEffect("only advises the command")
     public static NextStep setAside(Address host, String dataRoot) {
         return new NextStep.RunOnHost(
@@ -63,7 +66,9 @@ public final class SwarmDirectory {
     /** Returns the steps after which a host in another swarm is free to join this state's. None erases that swarm. */
     public static List<NextStep> stepsToLeave(ReadContext context, Address host, Membership membership)
             throws RemoteException, InterruptedException {
-        // A manager that is locked, broken or still starting does not report that it is one.
+        // Advise leaving only to an active worker. A manager that is locked, broken or still
+        // starting does not report that it is a manager, so any other host may hold the swarm's
+        // data.
         if (membership.isActive() && !membership.isManager()) {
             return List.of(
                     NextStep.manual("If " + host.label()

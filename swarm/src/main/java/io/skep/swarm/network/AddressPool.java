@@ -86,9 +86,13 @@ record AddressPool(
     }
 
     /**
-     * Returns a network with each address spelled as in a spec, if that means the same. Docker Engine 29 shortens IPv6
-     * addresses and clears the host bits of a range, also in networks that are older than itself. Every engine lists the
-     * IPv4 pools of its own instance of a network first.
+     * Returns a copy of an engine's network document that uses the spec's spelling for equivalent
+     * addresses, and the spec's order of IPv4 and IPv6 pools. Otherwise a plan would report
+     * differences that mean nothing.
+     *
+     * <p>Docker Engine 29 shortens IPv6 addresses and clears the host bits of a range, even in
+     * networks that an older engine created. And every engine lists the IPv4 pools first in its own
+     * instance of a network.
      */
     static JsonNode spelledAs(Entries spec, JsonNode network) {
         JsonNode copy = network.deepCopy();
@@ -108,7 +112,10 @@ record AddressPool(
         return copy;
     }
 
-    /** Puts IPv4 and IPv6 pools where the subnets have them. The order within a family stays, because allocation follows it. */
+    /**
+     * Reorders the pools so that IPv4 and IPv6 alternate as they do in {@code subnets}. The order
+     * within each family stays, because it decides which pool addresses are allocated from first.
+     */
     private static void orderFamilies(ArrayNode documents, List<Cidr> subnets) {
         List<JsonNode> rest = new ArrayList<>(documents.values());
         documents.removeAll();

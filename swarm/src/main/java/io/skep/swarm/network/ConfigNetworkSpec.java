@@ -25,17 +25,17 @@ record ConfigNetworkSpec(@Named("hosts") PartlyKnown<List<String>> hostReference
     static final String HOSTS = "hosts";
 
     private static final Type TEXT = new Type.Text();
-    private static final Type OPTIONS = new Type.MapOf(TEXT, true);
+    private static final Type OPTIONS = new Type.MapOf(TEXT, /* shared= */ true);
     private static final Attribute AUX_ADDRESSES = optional(
                     AddressPool.AUX_ADDRESSES,
-                    new Type.MapOf(TEXT, false),
+                    new Type.MapOf(TEXT, /* shared= */ false),
                     "Reserved addresses by name, such as { router = \"10.7.0.2\" }.")
             .replacing();
 
     static final Schema SCHEMA = Schema.of(
                     optional(
                                     HOSTS,
-                                    new Type.ListOf(new Type.Reference(Kinds.HOST), false),
+                                    new Type.ListOf(new Type.Reference(Kinds.HOST), /* ordered= */ false),
                                     "The hosts on which to create this network. Default: every node.")
                             .neededToPlan(),
                     optional(
@@ -61,7 +61,7 @@ record ConfigNetworkSpec(@Named("hosts") PartlyKnown<List<String>> hostReference
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
-            .withBlock(AddressPool.BLOCK, false, true, NetworkSpec.POOL.withAttributes(List.of(AUX_ADDRESSES)));
+            .withBlock(AddressPool.BLOCK, /* required= */ false, /* repeated= */ true, NetworkSpec.POOL.withAttributes(List.of(AUX_ADDRESSES)));
 
     private static final SpecReader<ConfigNetworkSpec> READER = SpecReader.of(ConfigNetworkSpec.class, SCHEMA);
 

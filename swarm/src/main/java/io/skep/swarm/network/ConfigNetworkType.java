@@ -58,7 +58,10 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         return new Heading(90, "Networks");
     }
 
-    /** A lab host could not keep this away from real systems. */
+    /**
+     * A rehearsal copies a config network only to simulated hosts. On a lab host, its traffic could
+     * reach real systems.
+     */
     @Override
     public boolean isCopied(CopyContext copy) {
         return copy.simulated() || copy.leaveOut();
@@ -102,6 +105,9 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                         found,
                         target.stored().orElse(target.spec()),
                         target.desired().orElse(target.spec())));
+                // The first host that has the network supplies the observed settings. A host whose
+                // network differs from those is left out of the observed hosts, so the plan
+                // recreates it there.
                 settings = settings.or(() -> hostSettings);
                 if (hostSettings.isPresent() && hostSettings.equals(settings)) {
                     matchingHosts.add(host);
@@ -194,7 +200,9 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     + target().label();
         }
 
-        /** A network that differs from its spec is created again. */
+        /**
+         * The step removes an existing network that differs from the spec, in order to recreate it.
+         */
         @Override
         public List<Effect> effects(PlanContext context) {
             return List.of(new Effect.RemovesObject(address));
@@ -216,7 +224,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                                 + foreignReason.get()
                                 + ". Choose a different name, or remove it with `docker network rm "
                                 + name + "`",
-                        false);
+                        /* retryable= */ false);
             }
             boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network, desired, desired)
                             .equals(NetworkDocument.configValues(AddressPool.spelledAs(desired, request))))

@@ -25,7 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ConfigNetworks {
 
-    /** Repeats the address pools, which Docker Engine 29 does not report for a config-only network. */
+    /**
+     * The label that stores the address pools, because Docker Engine 29 does not report them for a
+     * config-only network.
+     */
     private static final String POOLS_LABEL = "io.skep.pools";
 
     private ConfigNetworks() {}
@@ -47,7 +50,8 @@ public final class ConfigNetworks {
     /**
      * Converts a managed network to spec attributes, without {@code hosts}.
      *
-     * @param created the spec whose pools it has, if neither the engine nor a label tells
+     * @param created the spec that the network was created from. Its pools are assumed if the engine reports none and
+     *     the network has no {@link #POOLS_LABEL}.
      */
     static Entries observedValues(SwarmNetwork network, Entries created, Entries desired) {
         ObjectNode json = (ObjectNode) network.json().deepCopy();

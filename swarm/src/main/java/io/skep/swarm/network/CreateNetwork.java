@@ -22,8 +22,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates a network unless a managed one already exists. The name gets a suffix if a deposed network still uses the
- * plain name.
+ * Creates a network unless a managed one already exists. During a replacement, the old
+ * (<em>deposed</em>) network may still use the plain name, and the new network's name then gets a
+ * suffix.
  */
 public record CreateNetwork(Address address, Entries spec) implements ObjectStep {
 
@@ -36,7 +37,10 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
         return "Create network " + dockerName();
     }
 
-    /** A custom ingress network takes the place of the default one, and a network that gets no addresses is removed again. */
+    /**
+     * The step may remove a network: the default ingress network, to make way for a custom one, or
+     * the new network, if the swarm allocates no addresses for it.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         return List.of(new Effect.RemovesObject(address));
@@ -69,8 +73,10 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
             existing = Networks.find(manager, context, address, stored);
         }
         SwarmNetwork network = existing.orElseThrow(() -> new RemoteException(
-                manager.host() + ": network " + dockerName() + " was not found after it was created", true));
-        // No other tool can have created it, because skep refuses to apply a plan if an unmanaged network has the name.
+                manager.host() + ": network " + dockerName() + " was not found after it was created", /* retryable= */ true));
+        // A network with config_from cannot have ownership labels. Accept it as skep's own if its
+        // config_from matches. No other tool can have created it, because skep refuses to apply a
+        // plan if an unmanaged network has the name.
         boolean isOwnUnlabeled = network.cannotBeLabeled()
                 && NetworkSpec.of(desired).configFrom().is(network.configFrom());
         Optional<String> foreignReason =
@@ -80,7 +86,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                     "Network " + dockerName() + " already exists in the swarm, but "
                             + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm "
                             + dockerName() + "`",
-                    false);
+                    /* retryable= */ false);
         }
         return awaitAllocation(manager, context, network).managedOutputs();
     }
@@ -103,7 +109,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                                 + ", so skep removed the network. Its subnet may already be in use."
                                 + " Docker Engine 27 to 29 also allocate no IPv6 subnets."
                                 + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
-                        false);
+                        /* retryable= */ false);
             }
             network = SwarmNetwork.find(manager, created.id()).orElse(created);
         }
@@ -135,9 +141,9 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                         "Network " + existing.get().name()
                                 + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from "
                                 + address,
-                        false);
+                        /* retryable= */ false);
             }
-            NetworkRemover.delete(manager, existing.get().id(), true);
+            NetworkRemover.delete(manager, existing.get().id(), /* detached= */ true);
             return Optional.of(existing.get().id());
         });
         if (removedId.isPresent()) {

@@ -21,9 +21,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Detaches managed services from the deposed networks of a resource, with a rolling update of each service. Earlier
- * steps have attached the services to the current network, so any two tasks share a network at all times. A service
- * that those steps did not attach is attached here.
+ * Detaches managed services from the deposed networks of a resource, with a rolling update of each
+ * service. A <em>deposed</em> network is one that has been replaced but still exists.
+ *
+ * <p>Earlier steps have attached the services to the new network as well, so any two tasks share a
+ * network at all times. A service that those steps did not attach is attached here.
  */
 public record LeaveDeposedNetwork(Address address) implements ObjectStep {
 
@@ -47,7 +49,7 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
         String currentId = ObjectOutputs.storedId(context, address)
                 .orElseThrow(() -> new RemoteException(
                         "Cannot determine which network of " + address + " to keep, because the state has no ID for it",
-                        false));
+                        /* retryable= */ false));
         List<String> updatingServices =
                 Managers.execute(context, manager -> detachServices(manager, context, currentId));
         for (String service : updatingServices) {
@@ -61,6 +63,10 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
         return Entries.NONE;
     }
 
+    /**
+     * Starts the updates. Returns the IDs of the managed services that are now updating, even from
+     * an earlier run.
+     */
     @RequiresEffect(Effect.InterruptsUsers.class)
     private List<String> detachServices(EngineApi manager, ApplyContext context, String currentId)
             throws RemoteException, InterruptedException {
@@ -84,7 +90,10 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
         return updatingServices;
     }
 
-    /** Returns the service while it is updating. */
+    /**
+     * Returns the service while it is updating, and empty once it is done. Fails if the update
+     * paused or rolled back.
+     */
     private Optional<SwarmService> runningUpdate(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
         Optional<SwarmService> service = SwarmService.find(manager, id);
@@ -96,7 +105,7 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
                         "Service " + service.get().name() + " did not detach from the deposed network " + dockerName()
                                 + ". Its update state is " + state + ": "
                                 + service.get().updateMessage(),
-                        false);
+                        /* retryable= */ false);
         };
     }
 }

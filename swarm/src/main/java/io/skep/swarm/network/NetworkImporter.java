@@ -36,9 +36,12 @@ public final class NetworkImporter {
     private NetworkImporter() {}
 
     /**
-     * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
-     * is recreated. A stack's network is an exception: its Compose file names no subnet, and could not take the
-     * network over without replacing it. So is a swarm with a pool of its own, in which plans warn of stated subnets.
+     * Converts one network. A subnet that the swarm allocated is written explicitly, so that the
+     * network keeps it if it is recreated.
+     *
+     * <p>The subnet is left out in two cases. A stack's Compose file names no subnet, so the stack
+     * could not take over such a network without replacing it. And in a swarm with a custom address
+     * pool, plans warn about explicit subnets.
      */
     public static AdoptedResource toResource(SwarmNetwork network, SwarmView cluster) {
         Address address = Address.of(Kinds.NETWORK, network.name());
@@ -46,6 +49,7 @@ public final class NetworkImporter {
         Entries body = NON_DEFAULT_VALUES.filter(NetworkSpec.SCHEMA, observed);
         Optional<AddressPool> only =
                 Optional.of(AddressPool.of(body)).filter(all -> all.size() == 1).map(List::getFirst);
+        // Leave out the gateway if it is the one that the engine would choose anyway.
         if (only.flatMap(NetworkImporter::defaultGateway)
                 .equals(only.flatMap(pool -> pool.gateway().known()))) {
             body = body.with("gateway", Value.NOTHING);
@@ -55,8 +59,8 @@ public final class NetworkImporter {
             body = body.with("subnet", Value.NOTHING);
         }
         if (OverlayMtu.recordedIn(network.labels()).isPresent()) {
-            // No topology stated this MTU, and a stack or a block that does not state it must be able to take the
-            // network over.
+            // skep chose this MTU itself. Leave it out, so that a stack or a block without an MTU
+            // can take the network over.
             body = body.with("mtu", Value.NOTHING);
         }
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(

@@ -84,7 +84,13 @@ final class NetworkRemover {
         return Entries.NONE;
     }
 
-    /** Deletes a network. {@code detached} says that no service is about to leave it. */
+    /**
+     * Deletes a network.
+     *
+     * @param detached whether every service that will leave the network has already left it. If so,
+     *     a service that still uses the network is a permanent error. If not, the error is
+     *     retryable.
+     */
     @RequiresEffect(Effect.RemovesObject.class)
     static void delete(EngineApi manager, String id, boolean detached) throws RemoteException, InterruptedException {
         try {
@@ -105,7 +111,7 @@ final class NetworkRemover {
         // The engine gives only the ID of the service that is in the way.
         Matcher service = SERVICE_ID.matcher(error.engineMessage());
         if (!service.find()) {
-            return inUse ? new RemoteException(ErrorText.of(error), true, error) : error;
+            return inUse ? new RemoteException(ErrorText.of(error), /* retryable= */ true, error) : error;
         }
         String name = SwarmService.find(manager, service.group(1))
                 .map(SwarmService::name)

@@ -17,8 +17,7 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The fields of a network, except for its address pools, which {@link AddressPool} reads. */
+/** The fields of a network, except for its address pools, which {@link AddressPool} reads. */
 public record NetworkSpec(
         MaybeKnown<String> driver,
         MaybeKnown<String> subnet,
@@ -37,7 +36,7 @@ public record NetworkSpec(
         @Named("pool") List<Entries> poolBlocks) {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type OPTIONS = new Type.MapOf(TEXT, true);
+    private static final Type OPTIONS = new Type.MapOf(TEXT, /* shared= */ true);
     static final String GATEWAY_DESCRIPTION = "The gateway address of the subnet.";
     static final String IP_RANGE_DESCRIPTION = "The range within the subnet from which container IPs are allocated.";
 
@@ -59,7 +58,7 @@ public record NetworkSpec(
                     replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the network driver."),
                     optional(
                                     "mtu",
-                                    new Type.Number(true),
+                                    new Type.Number(/* whole= */ true),
                                     "The MTU in bytes. Default for an overlay: that of the link between the nodes, up to 1500.")
                             .replacing(),
                     flag("attachable", "Whether standalone containers can attach to the network."),
@@ -77,7 +76,7 @@ public record NetworkSpec(
                                     "The config-only network that holds each node's settings: config_network.NAME.name.")
                             .replacing(),
                     replacingWithDefault("labels", OPTIONS, Entries.NONE, "Labels of the network."))
-            .withBlock("pool", false, true, POOL);
+            .withBlock("pool", /* required= */ false, /* repeated= */ true, POOL);
 
     private static final SpecReader<NetworkSpec> READER = SpecReader.of(NetworkSpec.class, SCHEMA);
 
@@ -108,7 +107,10 @@ public record NetworkSpec(
         return configFrom.isSet();
     }
 
-    /** For a driver that is local to each node, a swarm keeps only the driver's name (see Allocate in moby's cnmallocator). */
+    /**
+     * Returns whether the swarm discards this network's subnets and options. For a driver that is
+     * local to each node, it keeps only the driver's name (see Allocate in moby's cnmallocator).
+     */
     boolean dropsSettings() {
         return SwarmNetwork.NODE_LOCAL_DRIVERS.stream().anyMatch(driver::is) && !usesConfigFrom();
     }

@@ -60,7 +60,10 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
         return !isPredefined(copy.address());
     }
 
-    /** A macvlan or ipvlan network would bypass a lab host's packet filter. */
+    /**
+     * Turns every network into an unencrypted overlay network for a rehearsal on lab hosts. A
+     * macvlan or ipvlan network would bypass a lab host's packet filter.
+     */
     @Override
     public Entries forCopy(Entries spec, CopyContext copy) {
         if (copy.simulated()) {
@@ -104,21 +107,27 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     @Override
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmNetwork network) {
         Entries desired = target.desired().orElse(target.spec());
-        // While such a network has a task on the manager, Docker Engine 29 shows the subnet that this node has picked.
+        // If a network enables IPv6 without an IPv6 subnet, each node picks one. While the manager
+        // runs a task on that network, Docker Engine 29 reports the manager's pick. Ignore it,
+        // because it is not a setting of the network.
         boolean nodesPickIpv6 = NetworkSpec.of(desired).ipv6().is(true)
                 && !AddressPool.hasIpv6(desired)
                 && !AddressPool.hasIpv6(target.spec());
         JsonNode json = nodesPickIpv6 ? AddressPool.withoutIpv6(network.json()) : network.json();
         Entries observed = NetworkDocument.observedValues(
                 AddressPool.spelledAs(desired, AddressPool.spelledAs(target.spec(), json)));
-        // These settings count as they were sent, because their absence is no drift.
+        // The swarm discards some settings (see NetworkSpec.dropsSettings). Report them as the spec
+        // has them, because their absence is not drift.
         for (String key : NetworkValidator.droppedSettings(target.spec().with("driver", observed.get("driver")))) {
             observed = observed.with(key, target.spec().get(key));
         }
         return observed;
     }
 
-    /** An edit of settings that the swarm drops changes nothing. */
+    /**
+     * Returns no differences if all of them are in settings that the swarm discards, since a
+     * replacement would change nothing.
+     */
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         boolean noEffect = NetworkSpec.of(observed).dropsSettings()
@@ -150,8 +159,9 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     }
 
     /**
-     * The replacement is created first and services move to it whenever both networks can exist at once. That is not certain while a
-     * field is unknown that {@link #coexistenceConflict} reads.
+     * Returns true, so that the new network is created first and services move to it, unless {@link
+     * #coexistenceConflict} then objects. Returns false if a field that this check needs is unknown
+     * until apply.
      */
     @Override
     public boolean createsBeforeDestroy(Entries after) {

@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
     static final String MTU_OPTION = "com.docker.network.driver.mtu";
+    /**
+     * The settings that a swarm discards for a node-local driver, and that belong in a config
+     * network instead.
+     */
     static final List<String> DRIVER_SETTINGS = List.of(
             "subnet",
             "gateway",

@@ -21,13 +21,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One run of {@code docker build}, with BuildKit wherever the builder has it. Secrets reach the command through its
- * environment, from a script on the shell's standard input, so they are in no argument list and no file.
+ * One run of {@code docker build}, with BuildKit wherever the builder has it. A script on the
+ * shell's standard input exports the secrets as environment variables, so they are in no argument
+ * list and no file.
  *
  * @param flags the flags besides the tag and the Dockerfile; they contain no secrets
  * @param secretArgs the sensitive build arguments
  * @param secrets the build secrets by their IDs
- * @param buildKitFeature what the legacy builder would not build as written
+ * @param buildKitFeature a feature of this build that needs BuildKit; empty if the legacy builder
+ *     will do
  */
 public record DockerBuild(
         ImageName image,
@@ -39,7 +41,11 @@ public record DockerBuild(
     private static final int ERROR_LINES = 30;
     private static final String ARCHIVE = "context.tar";
 
-    /** Until 20.10 the command has a BuildKit client of its own. Later ones need the buildx plugin. */
+    /**
+     * Succeeds if {@code docker build} can use BuildKit, which shows in its {@code --secret} flag.
+     * Up to 20.10 the {@code docker} command has a BuildKit client of its own. Later versions need
+     * the buildx plugin.
+     */
     private static final Command HAS_BUILDKIT =
             Command.readOnly("sh", "-c", "DOCKER_BUILDKIT=1 docker build --help 2>&1 | grep -q -e --secret");
 
@@ -65,7 +71,9 @@ public record DockerBuild(
             if (!directory.isLocal()) {
                 directory.connection().upload(archive, directory.path() + "/" + ARCHIVE);
             }
-            // The umask applies to an excluded directory that an included file is in.
+            // If .dockerignore excludes a directory but includes a file in it, the archive has no
+            // entry for that directory. tar then creates the directory, and the umask decides its
+            // mode.
             directory.run(
                     "umask 022; tar -xp" + (directory.isLocal() ? "" : "z") + "f \"$1\"; rm \"$1\"; mv \"$2\" \"$3\"",
                     ARCHIVE,
@@ -105,8 +113,9 @@ public record DockerBuild(
     }
 
     /**
-     * BuildKit keeps a copy of each context by the directory's name, and takes a file of the same size and time for
-     * unchanged. Each build therefore has a name of its own.
+     * Returns a directory name that is unique to this build. BuildKit caches each context by its
+     * directory's name, and assumes that a file with the same size and time is unchanged. With a
+     * shared name, it could build old content.
      */
     private String contextDirectory() {
         return BuildContext.PACKED_DIRECTORY + "-" + image.tag();

@@ -16,9 +16,10 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The engines that can supply an image to others.
+ * The engines from which a built image can be copied to another engine.
  *
- * @param locations an engine that has the image, and then those that may have it too
+ * @param locations first an engine that is known to have the image, then other engines that may
+ *     have it
  */
 public record ImageSource(List<EngineLocation> locations, ImageName image, Platform platform) {
     /** Sends the layers that the target is missing, and loads the image there. A failed copy leaves no image. */
@@ -31,10 +32,14 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
                             ? SavedImage.placeholder(image, platform)
                             : save.image(context, locations, image));
         } catch (IOException e) {
-            throw new RemoteException("cannot copy " + image.text() + " to " + target.host() + ": " + e, false, e);
+            throw new RemoteException("cannot copy " + image.text() + " to " + target.host() + ": " + e, /* retryable= */ false, e);
         }
     }
 
+    /**
+     * Sends only the layers that the target lacks. If the target cannot make a complete image of
+     * them, removes the result and sends all layers in a second attempt.
+     */
     @WithoutEffect("removes only the incomplete image that it has just sent")
     private void load(ApplyContext context, EngineApi target, SavedImage saved)
             throws IOException, RemoteException, InterruptedException {
@@ -42,13 +47,14 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         // The containerd store identifies a layer by its compressed bytes, which differ for a pulled image.
         boolean containerd = images.usesContainerdStore();
         int present = images.countPresent(saved.diffIds(), containerd);
+        // "present" counts the leading layers that are not sent. It is 0 in the last attempt.
         while (true) {
             try {
                 send(context, target, saved, present);
                 if (containerd) {
                     requireUnpacked(target, image, platform);
                     if (present > 0 && !images.canExport(image, saved.blobPaths())) {
-                        throw new RemoteException(target.host() + " has them only in another compression", false);
+                        throw new RemoteException(target.host() + " has them only in another compression", /* retryable= */ false);
                     }
                 }
                 return;
@@ -84,13 +90,13 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         target.load(saved.archiveWithout(present));
         if (new EngineImages(target).platformOf(image).isEmpty()) {
             throw new RemoteException(
-                    target.host() + ": the engine loaded " + image.text() + ", but does not list it", false);
+                    target.host() + ": the engine loaded " + image.text() + ", but does not list it", /* retryable= */ false);
         }
     }
 
     /**
-     * Returns whether an engine that lists an image can also run it. It may not if a copy was interrupted between the load
-     * and its check.
+     * Returns whether an engine that lists an image can also run it. If a copy was interrupted
+     * after the load but before its check, the engine may list an image that it never unpacked.
      */
     public static boolean isUsable(EngineApi engine, ImageName image, Platform platform)
             throws RemoteException, InterruptedException {
@@ -107,7 +113,11 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         }
     }
 
-    /** The containerd store lists an image that it could not unpack, and fails only when a container needs it. */
+    /**
+     * Fails unless the image is unpacked, by creating a container from it and removing that
+     * container again. The containerd store lists an image even if it could not unpack it, and
+     * fails only when a container needs it.
+     */
     @WithoutEffect("removes only the container that it has just created")
     private static void requireUnpacked(EngineApi target, ImageName image, Platform platform)
             throws RemoteException, InterruptedException {

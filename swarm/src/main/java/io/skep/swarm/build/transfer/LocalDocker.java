@@ -54,7 +54,7 @@ final class LocalDocker implements Connection {
             List<String> args = List.of("sh", "-c", command.line());
             return new LocalProcess(args, Optional.empty(), command.input(), command.timeout(), out, err).run();
         } catch (IOException e) {
-            throw new RemoteException("cannot run a local command: " + e.getMessage(), false, e);
+            throw new RemoteException("cannot run a local command: " + e.getMessage(), /* retryable= */ false, e);
         }
     }
 
@@ -63,7 +63,7 @@ final class LocalDocker implements Connection {
         try {
             return Files.exists(Path.of(path)) ? Optional.of(Files.readAllBytes(Path.of(path))) : Optional.empty();
         } catch (IOException e) {
-            throw new RemoteException("cannot read " + path + ": " + e.getMessage(), false, e);
+            throw new RemoteException("cannot read " + path + ": " + e.getMessage(), /* retryable= */ false, e);
         }
     }
 
@@ -83,7 +83,7 @@ final class LocalDocker implements Connection {
         try {
             return new ProcessStream(new ProcessBuilder("docker", "system", "dial-stdio").start());
         } catch (IOException e) {
-            throw new RemoteException("the `docker` command is not installed on this machine", false, e);
+            throw new RemoteException("the `docker` command is not installed on this machine", /* retryable= */ false, e);
         }
     }
 
@@ -102,7 +102,10 @@ final class LocalDocker implements Connection {
             };
         }
 
-        /** Reports the command's own explanation, such as that no engine is running. */
+        /**
+         * Throws if the {@code docker} command has failed, with its error output, such as that no
+         * engine is running.
+         */
         private void requireSuccess() throws IOException {
             try {
                 if (process.waitFor(EXIT_TIMEOUT) && process.exitValue() != 0) {

@@ -66,7 +66,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         JsonNode manifest = EngineJson.parse(directory.read("manifest.json")).path(0);
         if (!manifest.has("Config")) {
             throw new RemoteException(
-                    directory.location().label() + ": `docker save` left out the image's content", false);
+                    directory.location().label() + ": `docker save` left out the image's content", /* retryable= */ false);
         }
         String config = new String(directory.read(manifest.path("Config").asString("")), StandardCharsets.UTF_8);
         String[] paths =
@@ -93,8 +93,9 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
     }
 
     /**
-     * Returns an image with the same files and settings, in one layer. It is read from a container that never starts, and
-     * so needs none of the blobs that the containerd store may be missing.
+     * Returns an image with the same files and settings, in one layer. The files are exported from
+     * a temporary container that never starts. This works even if the containerd store lacks blobs
+     * that {@code docker save} needs.
      */
     @WithoutEffect("removes only the container that skep created to read an image")
     static SavedImage flatten(ImageName name, WorkDirectory directory)
@@ -103,13 +104,16 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         ImageView image = new ImageView(engine.getObject(name.inspectPath()));
         Platform platform = new EngineImages(engine).platformOf(name).orElseThrow();
         Path file = directory.local().resolve("layer.tar");
-        // The name lets a resumed step remove the container of a killed one.
+        // The container has a fixed name, so if a run is killed, the next run removes the container
+        // that was left.
         String container = "skep-" + directory.local().getFileName();
         ApiPath removal = ApiPath.to("/containers", container).with("v", "true");
         engine.delete(removal);
         JsonNode settings;
         try (OutputStream out = Files.newOutputStream(file)) {
             boolean hasCommand = createContainer(engine, name, container);
+            // If the engine does not report the image's settings, take the container's, without the
+            // fields that creating the container has added.
             settings = image.isDescribed()
                     ? image.config()
                     : engine.getObject(ApiPath.to("/containers", container, "json"))
@@ -132,7 +136,12 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         return new SavedImage(name, EngineJson.write(config), List.of(layer));
     }
 
-    /** Creates a container with the image's own command if it has one, and returns whether it has. */
+    /**
+     * Creates a container from the image. An image without a command gets a placeholder, because
+     * the engine requires one.
+     *
+     * @return whether the image has a command of its own
+     */
     private static boolean createContainer(EngineApi engine, ImageName image, String name)
             throws RemoteException, InterruptedException {
         ApiPath create = ApiPath.to("/containers/create").with("name", name);
@@ -172,9 +181,13 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
     }
 
     /**
-     * Returns a gzip archive that omits the first layers. It describes the image twice. The classic store reads
-     * {@code manifest.json}, and does not open the file of a layer that it has. The containerd store reads the OCI
-     * layout, whose manifest may refer to blobs that the store already holds.
+     * Returns a gzip archive without the first {@code presentLayers} layers, which the target
+     * engine already has.
+     *
+     * <p>The archive describes the image twice, once for each of Docker's image stores. The classic
+     * store reads {@code manifest.json}, and does not open the file of a layer that it has. The
+     * containerd store reads the OCI layout, whose manifest may refer to blobs that the store
+     * already holds.
      */
     RequestBody archiveWithout(int presentLayers) throws IOException, RemoteException, InterruptedException {
         Map<Layer, Readable> contents = new LinkedHashMap<>();
