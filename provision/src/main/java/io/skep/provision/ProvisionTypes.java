@@ -72,8 +72,9 @@ public final class ProvisionTypes {
     }
 
     /**
-     * Returns the block types {@code engine} and {@code tls}, and those of the host settings. A host's own engine is configured inside
-     * its host block.
+     * Returns the top-level block types: {@code engine}, {@code tls} and the host settings. A
+     * top-level {@code engine} block is only a profile. A host's engine is configured inside its
+     * host block.
      */
     public static List<BlockType> blocks() {
         Stream<BlockType> settings = SettingKinds.all().stream().map(SettingBlock::new);
@@ -106,9 +107,10 @@ public final class ProvisionTypes {
     }
 
     /**
-     * Returns the resources with the TLS dependencies that span several blocks. Every engine that has a certificate
-     * depends on the certificate authority, which is added with default settings if the topology does not configure it.
-     * Firewalls get the ports and members of the swarm.
+     * Adds the resources and dependencies that follow from several blocks together. Every engine
+     * that has a certificate depends on the certificate authority. If the topology does not
+     * configure that authority, it is added with default settings. Firewalls get the ports and
+     * members of the swarm.
      */
     public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> result = new TreeMap<>(resources);
@@ -129,7 +131,7 @@ public final class ProvisionTypes {
      * Returns the resources with the timers that prune engines and start scheduled jobs.
      *
      * @param services the names of the topology's services in the swarm
-     * @param schedules the schedule of each scheduled job, by that name
+     * @param schedules the schedule of each scheduled job, by the job's name in the swarm
      */
     public static SortedMap<Address, Resource> withTimers(
             SortedMap<Address, Resource> resources, List<String> services, Entries schedules) {

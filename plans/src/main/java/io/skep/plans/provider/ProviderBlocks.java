@@ -39,7 +39,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** Turns providers' schemas into types of block, and into functions. */
+/**
+ * Lets a topology use Terraform providers. When a topology is loaded, this catalog turns each
+ * provider's schema into skep's block types (the provider's configuration, resources and data
+ * sources) and into functions.
+ */
 public record ProviderBlocks(Providers providers) implements ProviderCatalog {
     @Override
     public String version(String source, String constraint) {
@@ -48,6 +52,7 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
 
     @Override
     public Optional<Function> find(String provider, String name) {
+        // The provider is given as "SOURCE VERSION".
         String[] parts = provider.split(" ", 2);
         return providers
                 .schemaOfVersion(parts[0], parts[1])
@@ -113,10 +118,13 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
     }
 
     /**
-     * Returns a block's schema in skep's terms. It is coarser than the provider's, against which values are converted again.
+     * Converts a provider's schema of a block to skep's {@link Schema}. The result is less precise:
+     * an object type accepts any value, for example. So values are later converted again, against
+     * the provider's own schema.
      *
-     * @param lenient whether a block may be written as an attribute, as YAML and JSON do, and a list of objects as blocks, as
-     *     providers on the older SDK allow
+     * @param lenient whether to accept both spellings of nested objects. A nested block may then be
+     *     written as an attribute, as in YAML and JSON. A list of objects may be written as blocks,
+     *     as providers on the older SDK allow.
      */
     public static Schema toSchema(ValueSchema block, boolean lenient) {
         List<Attribute> attributes = new ArrayList<>();
@@ -138,7 +146,7 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
                         lenient ? new Type.Anything() : toType(part),
                         required,
                         Value.NOTHING,
-                        false,
+                        /* replaces= */ false,
                         Optional.empty(),
                         description.strip()));
             }
@@ -149,19 +157,28 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
     private static Type toType(ValueSchema schema) {
         return switch (schema.shape()) {
             case STRING -> new Type.Text();
-            case NUMBER -> new Type.Number(false);
+            case NUMBER -> new Type.Number(/* whole= */ false);
             case BOOL -> new Type.Bool();
             case LIST, SET -> new Type.ListOf(toType(schema.elements().getFirst()), schema.shape() == Shape.LIST);
-            case MAP -> new Type.MapOf(toType(schema.elements().getFirst()), false);
+            case MAP -> new Type.MapOf(toType(schema.elements().getFirst()), /* shared= */ false);
             case DYNAMIC, TUPLE, OBJECT -> new Type.Anything();
         };
     }
 
+    /**
+     * The block type of a provider's configuration, resource or data source.
+     *
+     * @param block the provider's schema of the block
+     * @param schema the same schema in skep's terms
+     * @param toSpec turns the evaluated body into the resource's spec
+     * @param provider the provider configuration that the resource depends on; empty if the block
+     *     is itself a provider configuration
+     */
     private record SchemaBlock(
             String name, ValueSchema block, Schema schema, UnaryOperator<Entries> toSpec, List<Address> provider)
             implements BlockType {
         SchemaBlock(String name, ValueSchema block, UnaryOperator<Entries> toSpec, List<Address> provider) {
-            this(name, block, toSchema(block, true), toSpec, provider);
+            this(name, block, toSchema(block, /* lenient= */ true), toSpec, provider);
         }
 
         @Override
@@ -191,6 +208,8 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
 
         @Override
         public List<Resource> resources(EvaluatedBlock evaluated) {
+            // Convert each attribute only to find its errors. Converting them one at a time lets
+            // each error point to its own attribute in the source.
             block.attributes().forEach((name, attribute) -> {
                 try {
                     ConfigValues.convert(

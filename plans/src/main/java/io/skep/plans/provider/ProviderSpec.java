@@ -11,7 +11,10 @@ import java.util.Map;
 
 /** The spec of a provider configuration. The state holds it, so a resource can be destroyed after its provider block is gone. */
 public record ProviderSpec(String source, String version, Entries settings) {
-    /** The key of a resource's spec that names its provider configuration. Terraform reserves it, so no attribute has it. */
+    /**
+     * The key under which a resource's spec names its provider configuration. Terraform reserves
+     * this name, so it cannot clash with an attribute of the resource.
+     */
     static final String PROVIDER = "provider";
 
     private static final SpecReader<ProviderSpec> READER = SpecReader.of(ProviderSpec.class);
@@ -21,13 +24,14 @@ public record ProviderSpec(String source, String version, Entries settings) {
         return Address.parse(Values.textOf(resource, PROVIDER).orElseThrow());
     }
 
-    /** Returns a resource's spec that names this provider configuration. */
+    /** Returns a copy of a resource's spec that refers to the given provider configuration. */
     public static Entries naming(Address provider, Entries resource) {
         return resource.with(PROVIDER, Values.text(provider.toString()));
     }
 
     /** Returns the alias of a provider configuration, which is empty for the default one. */
     public static String aliasOf(Address provider) {
+        // The name is "aws" or "aws.west". The alias follows the dot.
         return provider.name().replaceFirst("^[^.]*\\.?", "");
     }
 

@@ -27,10 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What the three kinds share. Their providers decide their changes, and the decisions carry the steps. */
+/**
+ * The base of the three resource types that Terraform providers implement: provider configurations,
+ * data sources and resources. The provider, not skep's planner, decides how each one changes. Each
+ * {@link Decision} already contains the steps of a create or an update.
+ */
 public abstract sealed class ProviderType implements ResourceType, Deciding
         permits ProviderConfigType, DataSourceType, ProviderResourceType {
-    /** Returns the kinds, for the composition root. */
+    /** Returns the three resource types, for the code that assembles skep at startup. */
     public static List<ResourceType> all() {
         return List.of(new ProviderConfigType(), new DataSourceType(), new ProviderResourceType());
     }
@@ -82,7 +86,10 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
         return new Observed.Present((Entries) ObjectView.withoutEmpty(ProviderObject.attributes(outputs)), outputs);
     }
 
-    /** Returns where the warnings of a read go. They may be the only explanation of a slow one. */
+    /**
+     * Returns a consumer that prints a provider's warnings as progress while a resource is read. A
+     * warning may be the only explanation of why the read is slow.
+     */
     static Consumer<String> warnings(ReadContext context, Address address) {
         return warning -> context.progress(
                 "Warning: " + address + ": " + warning + ". " + ProviderWarnings.PROVIDER_WARNING.label());
@@ -96,6 +103,7 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
         return FailureMessage.of(failure).replaceFirst("\\.$", "");
     }
 
+    /** Returns a decision that leaves the resource unchanged and fails the plan with an error. */
     static Decision refuse(Question question, String summary, String reason, List<NextStep> nextSteps) {
         return Decision.of(
                 new Change.NoOp(question.address()),
@@ -121,7 +129,7 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
         return Decision.of(new Change.NoOp(question.address()), List.of(encryptionRequired(question.subject())));
     }
 
-    /** Returns the outputs that dependents see while the plan is made. */
+    /** Returns the outputs that dependent resources see during planning. */
     static Entries plannedOutputs(ObjectView view, Value planned) {
         return view.forExpressions(planned).overlaidWith(Entries.NONE.with(OBJECT, Values.bool(true)));
     }

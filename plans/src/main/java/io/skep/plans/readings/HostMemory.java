@@ -11,18 +11,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The readings of one host that are still valid. Thread-safe. */
+/**
+ * Caches what a plan or apply has read from one host, for {@link RememberingHosts}. A
+ * <em>reading</em> is the answer to one question: a command, a file's path or a class. A reading is
+ * valid until the host may have changed, and for at most {@link #MAX_AGE}. Thread-safe.
+ */
 final class HostMemory {
 
-    /** The lock keeps other runs away from the hosts, but not people, and a long apply reaches some hosts late. */
+    /**
+     * How long a reading stays valid. The state's lock keeps other runs from changing a host, but a
+     * person still can, and a long apply may reach a host many minutes after the refresh read it.
+     */
     static final Duration MAX_AGE = Duration.ofSeconds(30);
 
-    /** When a read began. It is taken before the read, so that a change during the read makes the answer invalid. */
+    /**
+     * The time and the number of possible changes so far, taken just before a read. A change during
+     * or after the read raises the count, which makes the answer invalid.
+     */
     record Moment(Instant time, long changes) {}
 
     private record Reading(Object answer, Moment begun) {}
 
     private final InstantSource clock;
+    /** Counts the events that may have changed any host. The memories of all hosts share it. */
     private final AtomicLong changesAnywhere;
     private final AtomicLong changesHere = new AtomicLong();
     private final Map<Object, Reading> readings = new ConcurrentHashMap<>();
@@ -53,7 +64,10 @@ final class HostMemory {
         readings.put(question, new Reading(answer, begun));
     }
 
-    /** Callers that arrive during the first caller's read wait for its answer. */
+    /**
+     * Returns the valid reading of a type, or else runs {@code read} and remembers its answer.
+     * Callers that arrive during the first caller's read wait for that answer.
+     */
     <T> T recall(Class<T> type, RetryPolicy.Probe<T, RemoteException> read)
             throws RemoteException, InterruptedException {
         boolean waited = !recalling.tryLock();
@@ -71,7 +85,8 @@ final class HostMemory {
         } finally {
             recalling.unlock();
         }
-        // The first caller's read has failed. If the others took turns, their timeouts would add up.
+        // This caller waited, but the first caller left no valid answer, usually because its read failed.
+        // Read outside the lock: if the waiting callers read one after another, their timeouts would add up.
         return readAndRemember(type, read);
     }
 

@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answers that one caller has prefetched. The caller keeps them even after the host's memory has forgotten them. */
+/**
+ * The connection that {@link RememberingConnection#prefetch} returns. It answers the prefetched
+ * commands and downloads itself, and passes all others to the host. It takes what it can from the
+ * {@link HostMemory}, but keeps its own copy, so its answers do not change when that memory is
+ * cleared.
+ */
 final class HostSnapshot implements ReadOnlyConnection {
 
     private final ReadOnlyConnection host;
@@ -93,7 +98,10 @@ final class HostSnapshot implements ReadOnlyConnection {
         return host.dial(socketPath);
     }
 
-    /** A file is taken from the answers on first use, so that an unreadable one fails only the callers that need it. */
+    /**
+     * A prefetched file whose content is extracted on first use. An unreadable file therefore fails
+     * only the callers that need it, and not the whole prefetch.
+     */
     private static final class PrefetchedFile {
 
         private final ReadOnlyConnection answers;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A connection that shares its prefetched and recalled readings, and forgets them at every call that may change the host. */
+/**
+ * A connection that caches the results of {@link #prefetch} and {@link #recall} in a
+ * {@link HostMemory}. Every call that may change the host clears that cache.
+ */
 final class RememberingConnection implements Connection {
 
     private final Connection host;
@@ -23,7 +26,7 @@ final class RememberingConnection implements Connection {
         this.memory = memory;
     }
 
-    /** Returns a connection with the same memory that uses the given connection to the same host. */
+    /** Wraps another connection to the same host, and keeps the cached readings. */
     RememberingConnection over(Connection connection) {
         return connection.equals(host) ? this : new RememberingConnection(connection, memory);
     }
@@ -55,7 +58,10 @@ final class RememberingConnection implements Connection {
         return host.download(path);
     }
 
-    /** A request to an engine may change any node of its swarm, so the executor forgets all hosts after such a step. */
+    /**
+     * Opens the socket without clearing the cache. A request to an engine may change any node of
+     * its swarm, so the executor clears the caches of all hosts after a step that sends one.
+     */
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
         return host.dial(socketPath);
@@ -104,7 +110,11 @@ final class RememberingConnection implements Connection {
         });
     }
 
-    /** Forgets before and after, because another thread may read meanwhile, and a call that fails may have had its effect. */
+    /**
+     * Runs a call that may change the host, and clears the cache before and after. Clearing it
+     * again is necessary because another thread may have read the host during the call. A call that
+     * fails may still have changed the host.
+     */
     private <T> T changing(RetryPolicy.Probe<T, RemoteException> call) throws RemoteException, InterruptedException {
         memory.forgetAll();
         try {

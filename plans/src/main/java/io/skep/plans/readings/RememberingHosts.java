@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The hosts as one plan or apply sees them while it holds the state's lock: each is read once, until something may have
- * changed it. Thread-safe.
+ * Caches what one plan or apply reads from its hosts while it holds the state's lock. A cached answer, called a
+ * <em>reading</em>, is reused until something may have changed the host. Thread-safe.
  *
  * <p>Only {@link ReadOnlyConnection#prefetch} and {@link ReadOnlyConnection#recall} share readings. Every other read goes
  * to the host. For example:
@@ -29,12 +29,16 @@ import java.util.function.Consumer;
  *   <li>The next step prefetches all three, and the host is asked for all three.
  * </ol>
  *
- * <p>A connection notices the changes that go through it. The executor calls {@link #forgetReadings} for all others.
+ * <p>A connection clears its host's readings when it runs something that may change the host. For changes made any
+ * other way, the executor calls {@link #forgetReadings}.
  * docs/decisions/reading-hosts.md has the rules and their reasons.
  */
 public final class RememberingHosts implements Hosts {
 
-    /** The outputs that decide which machine answers. A refresh may try a host at a second address. */
+    /**
+     * The host outputs that decide which machine a connection reaches. They are part of the cache
+     * key, because a refresh may try a host at a second address, where another machine may answer.
+     */
     private static final List<String> ROUTE = List.of("address", "port", "user", "via");
 
     private record RoutedHost(Address host, List<Value> route) {}
@@ -52,7 +56,9 @@ public final class RememberingHosts implements Hosts {
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
         Looking opened = hosts.connectReadOnly(host, outputs);
-        // A command that watches the hosts gets connections that cannot write, and must see every change.
+        // A skep command that watches the hosts must see every change. Such a command gets
+        // connections that are not a Connection, because they cannot write, and those are not
+        // cached.
         return opened instanceof Connection connection ? remembering(host, outputs, connection) : opened;
     }
 

@@ -21,7 +21,7 @@ public interface ReadOnlyConnection {
 
     /**
      * Returns a connection that answers these read-only commands and downloads from one snapshot, which it may take in a
-     * single round trip. Anything else goes to the host. Use the result only for as long as the snapshot may be old.
+     * single round trip. Anything else goes to the host. The snapshot is never updated, so use the result only while an old answer is acceptable.
      *
      * <p>In a plan or an apply, the snapshot includes what the run has prefetched earlier, if nothing has changed the host since.
      * Never prefetch what changes by itself, such as the time. {@link #query} and {@link #download} always ask the host.
@@ -32,15 +32,17 @@ public interface ReadOnlyConnection {
     }
 
     /**
-     * Returns the reading of this type that the run remembers of the host, and otherwise takes it. It is remembered for as long as
-     * a {@linkplain #prefetch prefetched} one. A wait must not use this.
+     * Returns the value of this type that the current run has cached for the host, or else calls
+     * {@code read} and caches its result. The value expires like a {@linkplain #prefetch
+     * prefetched} answer. Do not use this method to poll for a change, because it would keep
+     * returning the cached value.
      */
     default <T> T recall(Class<T> type, RetryPolicy.Probe<T, RemoteException> read)
             throws RemoteException, InterruptedException {
         return read.run();
     }
 
-    /** Makes the next {@link #recall} of this type ask the host, because the remembered reading is in doubt. */
+    /** Drops the cached value of this type, so that the next {@link #recall} queries the host. */
     default void forget(Class<?> type) {}
 
     /**

@@ -47,6 +47,7 @@ public record Address(String module, String kind, String name, Optional<String> 
                     "\"" + text + "\" is not a valid address; expected a form such as host.web or host.web[\"a\"]");
         }
         String modules = matcher.group(1);
+        // Group 1 is the module path with a trailing dot. Groups 4 to 6 are the kind, name and key.
         String module = modules.isEmpty() ? "" : modules.substring(0, modules.length() - 1);
         return new Address(
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
@@ -103,7 +104,11 @@ public record Address(String module, String kind, String name, Optional<String> 
                                 || levels.get(level).equals(others.get(level).block()));
     }
 
-    /** Returns whether this is an instance of a block or module with {@code count}, whose index can come to stand for another element. */
+    /**
+     * Returns whether this resource or an enclosing module is a {@code count} instance. Such an
+     * address is not stable: when an earlier element is removed, the same index refers to another
+     * element.
+     */
     public boolean isCounted() {
         return levels().stream().flatMap(level -> level.key().stream()).anyMatch(text -> !text.startsWith("\""));
     }
@@ -282,7 +287,10 @@ public record Address(String module, String kind, String name, Optional<String> 
         return byName != 0 ? byName : compareKeys(key.orElse(""), other.key.orElse(""));
     }
 
-    /** Returns the address as an expression in a topology, whose keys need more escapes than {@link #toString} has. */
+    /**
+     * Returns the address as it is written in a topology's expressions. Unlike {@link #toString},
+     * it escapes each key as an HCL string.
+     */
     public String reference() {
         return levels().stream()
                 .map(level -> level.key

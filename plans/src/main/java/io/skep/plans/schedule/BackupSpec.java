@@ -43,10 +43,16 @@ public record BackupSpec(
         boolean stop,
         Optional<Drill> drill) {
 
-    /** A restore into a scratch volume, and the command that checks it. */
+    /**
+     * A scheduled test of the backups: a restore into a scratch volume, which a command then
+     * checks.
+     */
     public record Drill(List<String> command, String schedule, Duration timeout) {}
 
-    /** The observed field of a volume whose keeper does not run. */
+    /**
+     * The name of an observed field that a volume has only while its keeper is not running. The
+     * keeper is the idle container that protects the volume from {@code docker volume prune}.
+     */
     public static final String KEEPER = "keeper";
 
     /**
@@ -57,13 +63,14 @@ public record BackupSpec(
     private static final Type TEXT = new Type.Text();
     private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
     private static final String SECRET_NAME = ".*(SECRET|KEY|PASSWORD|TOKEN|SAS).*";
+    /** The environment variables that skep sets itself. */
     private static final List<String> OWN_NAMES = List.of("RESTIC_REPOSITORY", "RESTIC_PASSWORD", "SKEP_TOPOLOGY");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='((?:[^']++|'\\\\'')*+)'\n");
 
     private static final Schema DRILL = Schema.of(
             Attribute.required(
                     "command",
-                    new Type.ListOf(TEXT, true),
+                    new Type.ListOf(TEXT, /* ordered= */ true),
                     "The command that checks a restored snapshot. It runs in the service's image instead of the entrypoint, and without a network."),
             Attribute.defaulted("schedule", TEXT, Values.text("@weekly"), "When to run the drill, in cron syntax."),
             Attribute.defaulted("timeout", new Type.Duration(), Values.text("1h"), "How long the command may run."));
@@ -78,19 +85,19 @@ public record BackupSpec(
                             "password", TEXT, "The password that encrypts the repository. Must be sensitive."),
                     Attribute.defaulted(
                             "environment",
-                            new Type.MapOf(TEXT, false),
+                            new Type.MapOf(TEXT, /* shared= */ false),
                             Entries.NONE,
                             "Environment variables for restic, such as AWS_ACCESS_KEY_ID. Keys and passwords must be sensitive."),
                     Attribute.defaulted("schedule", TEXT, Values.text("@daily"), "When to back up, in cron syntax."),
                     Attribute.defaulted("time_zone", TEXT, Values.text(Cron.DEFAULT_ZONE), "The schedule's time zone."),
                     Attribute.defaulted(
                             "keep",
-                            new Type.MapOf(new Type.Number(true), false),
+                            new Type.MapOf(new Type.Number(/* whole= */ true), /* shared= */ false),
                             Entries.NONE,
                             "How many scheduled snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
                     Attribute.optional(
                             "command",
-                            new Type.ListOf(TEXT, true),
+                            new Type.ListOf(TEXT, /* ordered= */ true),
                             "A command to run in the task before each backup, such as one that writes a dump into the volume."),
                     Attribute.optional(
                             "service",
@@ -101,7 +108,7 @@ public record BackupSpec(
                             new Type.Bool(),
                             Values.bool(false),
                             "Whether the tasks that mount the volume stop during each backup."))
-            .withBlock("drill", false, false, DRILL);
+            .withBlock("drill", /* required= */ false, /* repeated= */ false, DRILL);
 
     /** The schema of the resource. */
     public static final Schema SCHEMA = BLOCK.withAttributes(List.of(
@@ -119,7 +126,10 @@ public record BackupSpec(
         return new Retention(keep);
     }
 
-    /** Returns a spec without the fields that can be sensitive. What is left decides the scripts. */
+    /**
+     * Returns a spec without the fields that can be sensitive. The backup scripts depend only on
+     * the remaining fields.
+     */
     public static Entries withoutCredentials(Entries spec) {
         SortedMap<String, Value> fields = new TreeMap<>(spec.entries());
         fields.keySet().removeAll(Set.of("repository", "password", "environment"));
@@ -153,6 +163,8 @@ public record BackupSpec(
                 problems.put("drill.timeout", "The drill's timeout is at least one second.");
             }
         });
+        // Here and below, a Value.Text is a known value that is not sensitive. A sensitive one is a
+        // Value.Secret.
         if (block.get("password") instanceof Value.Text) {
             problems.put("password", inClear("password"));
         } else if (spec.password.is("") && block.get("password") instanceof Value.Secret) {
@@ -185,7 +197,11 @@ public record BackupSpec(
         return "The " + subject + " would be stored in clear. Take it from a variable with sensitive = true.";
     }
 
-    /** Returns a sentence, after a space, that says whether a database needs a snapshot's files or its dump. */
+    /**
+     * Returns advice for someone who restores a database from a snapshot: whether to trust its
+     * files, or the dump that the backup's command wrote. The text starts with a space, to be
+     * appended to a message. It is empty if no advice is needed.
+     */
     public String describeDump(Optional<Snapshot> snapshot) {
         if (snapshot.filter(Snapshot::atRest).isPresent()) {
             return " No task ran the backup's command for it, so any dump in it is older than the snapshot. Its other files were at rest.";

@@ -26,16 +26,20 @@ public record Attribute(
 
     /** When skep must know an attribute's value. */
     public enum Need {
+        /** The value may stay unknown until apply. */
         AT_APPLY,
         /**
-         * A known value makes the plan more exact. An unknown value only gets a warning, because earlier releases
-         * applied such topologies correctly.
+         * A known value makes the plan more exact, but an unknown value only causes a warning.
+         * Earlier releases of skep accepted an unknown value here and applied it correctly, so an
+         * error would break working topologies.
          */
         PREFERABLY_TO_PLAN,
         /**
-         * Like {@link #TO_PLAN}, except that a value which waits for one of skep's own resources only gets a warning,
-         * because earlier releases applied such topologies. The plan then assumes the value that the state gives, if
-         * there is one.
+         * The plan needs the value, but may assume it. What happens to an unknown value depends on
+         * where it comes from. If it comes from a provider, the plan is refused, as for
+         * {@link #TO_PLAN}. If it comes from one of skep's own resources, the plan warns and
+         * assumes the value that the state gives, if any. Earlier releases of skep accepted the
+         * second case, so an error would break working topologies.
          */
         TO_PLAN_OR_ASSUMED,
         /**
@@ -58,7 +62,7 @@ public record Attribute(
 
     /** Creates a required attribute. */
     public static Attribute required(String name, Type type, String description) {
-        return new Attribute(name, type, true, Value.NOTHING, false, Optional.empty(), description);
+        return new Attribute(name, type, /* required= */ true, Value.NOTHING, /* replaces= */ false, Optional.empty(), description);
     }
 
     /** Creates an optional attribute that skep does not manage when it is unset. */
@@ -68,12 +72,12 @@ public record Attribute(
 
     /** Creates an optional attribute with a default value. */
     public static Attribute defaulted(String name, Type type, Value defaultValue, String description) {
-        return new Attribute(name, type, false, defaultValue, false, Optional.empty(), description);
+        return new Attribute(name, type, /* required= */ false, defaultValue, /* replaces= */ false, Optional.empty(), description);
     }
 
     /** Returns a copy that forces replacement of the resource when its value changes. */
     public Attribute replacing() {
-        return new Attribute(name, type, required, defaultValue, true, since, description, need);
+        return new Attribute(name, type, required, defaultValue, /* replaces= */ true, since, description, need);
     }
 
     /** Returns a copy that requires at least the given version of the target system. */
@@ -96,12 +100,12 @@ public record Attribute(
         return new Attribute(name, type, required, defaultValue, replaces, since, description, when);
     }
 
-    /** The former name of {@link #defaultValue}. */
+    /** Returns {@link #defaultValue}. This older name is kept so that existing callers compile. */
     public Value otherwise() {
         return defaultValue;
     }
 
-    /** The former name of {@link #description}. */
+    /** Returns {@link #description}. This older name is kept so that existing callers compile. */
     public String meaning() {
         return description;
     }

@@ -32,10 +32,17 @@ public final class AttributeConversion {
     /** The key under which a resource reference carries its address, so that its kind can be checked. */
     public static final String RESOURCE_KEY = "resource";
 
-    /** The source expression of a secret that its conversion changed. Stored in plans and states. */
+    /**
+     * The source expression of a secret whose value was changed by conversion, such as "1g" to a
+     * number of bytes. Plans and states store a secret's source instead of its value, so the source
+     * must include the conversion. {@link #repeat} evaluates it.
+     */
     public static final String CONVERSION = "skep::convert_attribute(value, type)";
 
-    /** The source expression of an unknown value that must be converted once it is known. Stored in plans and states. */
+    /**
+     * The source expression of an unknown value that must be converted once it is known. Plans and
+     * states store it, and {@link #finish} evaluates it.
+     */
     public static final String LATE_CONVERSION = "skep::convert_unknown(value, type)";
 
     private static final Pattern MODULE_PREFIX =
@@ -62,7 +69,7 @@ public final class AttributeConversion {
      */
     public static Optional<Value> convert(
             Value value, Type type, String path, SourceRange range, Diagnostics diagnostics) {
-        return new AttributeConversion(range, true, diagnostics).convertValue(value, type, path);
+        return new AttributeConversion(range, /* mayQuoteValues= */ true, diagnostics).convertValue(value, type, path);
     }
 
     /** Returns the error for an attribute that was given a sensitive value, but cannot take one. */
@@ -79,12 +86,12 @@ public final class AttributeConversion {
         return convert(
                 OpaqueValues.reveal(captured.get("value")),
                 parseType(Values.textOf(captured, "type").orElseThrow()),
-                "",
+                /* path= */ "",
                 range,
                 new Diagnostics());
     }
 
-    /** Performs the conversion that a {@link #LATE_CONVERSION} source describes. Null leaves the attribute unset. */
+    /** Performs the conversion that a {@link #LATE_CONVERSION} source describes. A null value leaves the attribute unset. */
     public static Optional<Value> finish(Entries captured, SourceRange range, Diagnostics diagnostics) {
         Value value = captured.get("value");
         Type type = parseType(Values.textOf(captured, "type").orElseThrow());
@@ -94,13 +101,15 @@ public final class AttributeConversion {
             type = new Type.Form(pattern, Values.textOf(captured, "expected").orElseThrow());
         }
         if (value instanceof Items && OpaqueValues.containsUnknown(value)) {
-            return Optional.of(deferred(value, type)); // The conversion may reorder the list.
+            // Converting may sort the list, so it must wait until every element is known.
+            return Optional.of(deferred(value, type));
         }
         return Values.revealed(value) instanceof Value.Nothing
                 ? Optional.of(Value.NOTHING)
                 : convert(value, type, "the value", range, diagnostics);
     }
 
+    /** Wraps an unknown value in an expression that converts it to the type once it is known. */
     private static Value deferred(Value value, Type type) {
         Entries captured = Entries.NONE.with("value", value).with("type", Values.text(formatType(type)));
         if (type instanceof Type.OneOf(List<String> choices)) {
@@ -111,7 +120,11 @@ public final class AttributeConversion {
         return new Value.Later(new Value.Source(LATE_CONVERSION, captured), OpaqueValues.origins(List.of(value)));
     }
 
-    /** An unset variable has no origins, and is never computed. */
+    /**
+     * Returns whether an unknown value must be converted once it is known. It need not be if it
+     * already has an acceptable type. Nor if it has no origins: it then stands for an unset
+     * variable, and never becomes known.
+     */
     private static boolean needsConversion(Value.Later later, Type type) {
         return !later.origins().isEmpty()
                 && !(type instanceof Type.Anything)
@@ -123,7 +136,11 @@ public final class AttributeConversion {
                 CONVERSION, Entries.NONE.with("value", secret).with("type", Values.text(formatType(type))));
     }
 
-    /** Describes as much of a type as decides the result of a successful conversion, such as {@code map list size}. */
+    /**
+     * Encodes a type as text for a source expression, such as {@code map list size}. The text omits
+     * restrictions that only reject values, such as a list of choices. {@link #parseType} decodes
+     * it.
+     */
     private static String formatType(Type type) {
         return switch (type) {
             case Type.Text _, Type.OneOf _, Type.Form _, Type.Reference _ -> "string";
@@ -141,12 +158,12 @@ public final class AttributeConversion {
         String[] words = text.split(" ", 2);
         return switch (words[0]) {
             case "string" -> new Type.Text();
-            case "number" -> new Type.Number(false);
+            case "number" -> new Type.Number(/* whole= */ false);
             case "bool" -> new Type.Bool();
             case "duration" -> new Type.Duration();
             case "size" -> new Type.Size();
             case "list", "set" -> new Type.ListOf(parseType(words[1]), words[0].equals("list"));
-            case "map" -> new Type.MapOf(parseType(words[1]), false);
+            case "map" -> new Type.MapOf(parseType(words[1]), /* shared= */ false);
             default -> new Type.Anything();
         };
     }
@@ -165,8 +182,10 @@ public final class AttributeConversion {
         if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);
         }
+        // Convert the secret's content. If that changes the content, record the conversion in the
+        // secret's source.
         if (value instanceof Secret secret) {
-            return new AttributeConversion(range, false, diagnostics)
+            return new AttributeConversion(range, /* mayQuoteValues= */ false, diagnostics)
                     .convertValue(secret.inner(), type, path)
                     .map(inner -> new Secret(
                             inner, inner.equals(secret.inner()) ? secret.source() : conversionSource(secret, type)));
@@ -212,6 +231,7 @@ public final class AttributeConversion {
         if (number.isEmpty()) {
             return reportMismatch(type, path, whole ? "a whole number" : "a number", value);
         }
+        // Reject only fractions. A number without decimal places is whole, however large it is.
         return whole && number.get().whole().isEmpty() && number.get().number().scale() > 0
                 ? reportMismatch(type, path, "a whole number", value)
                 : Optional.of(number.get());
@@ -242,6 +262,8 @@ public final class AttributeConversion {
                         range));
                 return Optional.empty();
             }
+            // In the root module, the canonical form omits the kind. Inside a module, it is the
+            // full address.
             return Optional.of(new Value.Text(
                     localAddress.equals(resource) ? localAddress.substring(kind.length() + 1) : resource));
         }
@@ -275,7 +297,7 @@ public final class AttributeConversion {
     /** Converts a map, dropping keys whose value is null. */
     private Optional<Value> convertMap(Value value, Type element, String path) {
         if (!(value instanceof Entries entries)) {
-            return reportMismatch(new Type.MapOf(element, false), path, "a map", value);
+            return reportMismatch(new Type.MapOf(element, /* shared= */ false), path, "a map", value);
         }
         TreeMap<String, Value> converted = new TreeMap<>();
         boolean allValid = true;

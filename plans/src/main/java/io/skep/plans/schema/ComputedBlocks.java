@@ -29,6 +29,11 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
 
     private final Function<Expression, Optional<Value>> evaluator;
     private final Diagnostics diagnostics;
+    /**
+     * The values behind the placeholders that {@link #toBody} creates. A block's body consists of
+     * expressions, but a computed block is already evaluated. So each of its attributes gets a
+     * placeholder expression, which {@link #apply} recognizes by identity.
+     */
     private final IdentityHashMap<Expression, Value> placeholderValues = new IdentityHashMap<>(0);
 
     ComputedBlocks(Function<Expression, Optional<Value>> evaluator, Diagnostics diagnostics) {

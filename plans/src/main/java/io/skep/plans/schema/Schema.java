@@ -51,7 +51,7 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
 
     /** Returns a copy with an additional labeled block, in which each label has its own schema. */
     public Schema withLabelledBlock(String name, boolean required, Labels labelled) {
-        return withNested(new Nested(name, required, false, labelled, EMPTY));
+        return withNested(new Nested(name, required, /* repeated= */ false, labelled, EMPTY));
     }
 
     /** Returns the attribute with the given name. */
@@ -75,8 +75,11 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
     }
 
     /**
-     * Returns a copy with the given attribute aliases. Each line of the table holds the name without the prefix, the
-     * attribute, and an optional unit for bare numbers.
+     * Returns a copy with the given attribute aliases.
+     *
+     * @param prefix the text that every alias starts with
+     * @param table one line for each alias: its name without the prefix, the attribute that it
+     *     stands for, and optionally the unit of a bare number
      */
     public Schema withAliases(String prefix, String table) {
         return new Schema(attributes, blocks, Alias.parseTable(prefix, table));

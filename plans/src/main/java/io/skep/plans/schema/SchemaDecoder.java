@@ -59,7 +59,10 @@ public final class SchemaDecoder {
                 diagnostics);
     }
 
-    /** Decodes a block of a topology, whose hints know the other block types too. */
+    /**
+     * Decodes a body like the other {@code decode} method, but takes the hints for error messages from {@code place}. A
+     * topology uses this so that its hints can refer to other block types.
+     */
     public static DecodedBody decode(
             Body body,
             Schema schema,
@@ -68,7 +71,7 @@ public final class SchemaDecoder {
             Function<Expression, Optional<Value>> evaluator,
             Diagnostics diagnostics) {
         SchemaDecoder decoder = new SchemaDecoder(evaluator, diagnostics);
-        Entries values = decoder.decodeBody(body, schema, place, "", reservedNames);
+        Entries values = decoder.decodeBody(body, schema, place, /* prefix= */ "", reservedNames);
         return new DecodedBody(values, decoder.locations);
     }
 
@@ -191,6 +194,7 @@ public final class SchemaDecoder {
 
     private void decodeNested(Body body, Nested nested, Place place, String prefix, Map<String, Value> values) {
         List<Block> blocks = body.blocks(nested.name());
+        // A labeled block may also be written as an attribute, so that its label can be computed.
         Optional<AttributeSyntax> computed =
                 nested.labelled().isEmpty() ? Optional.empty() : body.attribute(nested.name());
         computed.flatMap(evaluator::toBlock).ifPresent(blocks::add);

@@ -27,21 +27,26 @@ import java.util.function.Function;
  * Reads a spec, or a resource's outputs, into a record. The component {@code dataRoot} holds the field {@code data_root}.
  *
  * <p>A component is a {@code String}, {@code boolean}, {@code int}, {@code long}, {@code Duration}, enum or record, or an
- * {@code Optional}, {@code List} or {@code Map} of these. A field that is unset or of another type has the schema's default, or
- * else the component's {@link Default}, or else is empty, false, zero or the enum's first constant.
+ * {@code Optional}, {@code List} or {@code Map} of these. If a field is unset or has the wrong type, its component gets the
+ * first of these that exists: the schema's default, the component's {@link Default}, or the type's empty value (empty,
+ * false, zero or the enum's first constant).
  *
- * <p>A component's type says whether the field may be unknown. {@link MaybeKnown}, {@link PartlyKnown} and {@link Value} allow
- * that, and {@link Entries} allows it of its values. For any other, reading throws an {@link UnknownFieldException}. A secret
- * that is read from a state is unknown too.
+ * <p>A component's type says whether the field may be unknown. A {@link MaybeKnown}, {@link PartlyKnown} or {@link Value}
+ * component accepts an unknown field. An {@link Entries} component must be known itself, but may contain unknown values. With
+ * any other type, an unknown field causes an {@link UnknownFieldException}. A secret that is read from a state also counts as
+ * unknown.
  *
  * <p>For example, {@code record Tls(int port, MaybeKnown<String> name)} reads a {@code tls} block. Its name may be unknown
  * at plan time, but its port may not.
  *
- * <p>A secret yields its content, so a record must be neither stored nor printed.
+ * <p>The record holds secrets in plaintext, so it must be neither stored nor printed.
  */
 public final class SpecReader<T extends Record> {
 
-    /** The value of a field that is unset and has no default in the schema, because skep does not manage it then. */
+    /**
+     * The value to use for an unset field whose schema has no default. Use it where the schema must
+     * not have one, because an unset field means that skep does not manage the setting.
+     */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Default {
@@ -55,16 +60,25 @@ public final class SpecReader<T extends Record> {
         String value();
     }
 
-    /** Converts a value to one Java type, if it can. It notes what it leaves out for being unknown. */
+    /**
+     * Converts a value to one Java type, or returns empty if it cannot. Adds each unknown value
+     * that it skips to the {@link Reading}.
+     */
     @FunctionalInterface
     private interface Converter {
         Optional<?> convert(Value value, Reading reading);
     }
 
-    /** The field that is being read, and the unknown values that no component has allowed. */
+    /**
+     * The progress of one read.
+     *
+     * @param field the field that is being read
+     * @param unknown collects the unknown values that their components do not accept
+     * @param isStrict whether to collect those values; if false, they are treated as unset
+     */
     private record Reading(String field, List<UnknownField> unknown, boolean isStrict) {
         Reading(String field) {
-            this(field, new ArrayList<>(), true);
+            this(field, new ArrayList<>(), /* isStrict= */ true);
         }
     }
 
@@ -102,6 +116,7 @@ public final class SpecReader<T extends Record> {
         }
     }
 
+    /** How to read one record component. It gets {@code otherwise} if its field is unset. */
     private record Component(String field, Conversion conversion, Object otherwise) {}
 
     private final Constructor<T> constructor;
@@ -137,7 +152,7 @@ public final class SpecReader<T extends Record> {
      * @throws UnknownFieldException if a field is unknown and its component does not allow that
      */
     public T read(Entries values) {
-        Reading reading = new Reading("");
+        Reading reading = new Reading(/* field= */ "");
         Object[] arguments = arguments(values, reading);
         if (!reading.unknown().isEmpty()) {
             throw new UnknownFieldException(reading.unknown());
@@ -146,11 +161,12 @@ public final class SpecReader<T extends Record> {
     }
 
     /**
-     * Reads the values as if their unknown parts were unset. Use it only for checks and descriptions in a plan, of a
-     * record that apply reads again with all values. {@code KnownPartsTest} lists the callers.
+     * Reads the values as if their unknown parts were unset. Use the result only to check or
+     * describe a plan, and only if apply later reads the same record again with all values known.
+     * {@code KnownPartsTest} lists the callers.
      */
     public T readKnownParts(Entries values) {
-        return construct(arguments(values, new Reading("", List.of(), false)));
+        return construct(arguments(values, new Reading(/* field= */ "", List.of(), /* isStrict= */ false)));
     }
 
     private Object[] arguments(Entries values, Reading outer) {
@@ -227,7 +243,7 @@ public final class SpecReader<T extends Record> {
         return scalar(plain);
     }
 
-    @SuppressWarnings("OptionalMapToOptional") // The outer one says whether the conversion succeeded.
+    @SuppressWarnings("OptionalMapToOptional") // The outer Optional says whether the conversion succeeded.
     private static Conversion container(Class<?> type, Conversion element) {
         if (type == Optional.class) {
             return new Conversion(

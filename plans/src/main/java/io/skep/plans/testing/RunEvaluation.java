@@ -99,6 +99,7 @@ public final class RunEvaluation {
                 .isPresent();
     }
 
+    /** Returns the kinds of resources that a block declares, such as a host's engine and node. */
     private Stream<String> kindsOf(String blockType) {
         return Stream.concat(
                 Stream.of(blockType),

@@ -69,7 +69,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return new TestFiles(files, problems);
     }
 
-    /** Returns syntax errors and, if the topology could be read, the names that it does not declare. */
+    /**
+     * Returns the syntax errors in the test files. If the topology could be loaded, also returns an
+     * error for each name that a test uses and the topology does not declare.
+     */
     public List<Diagnostic> allProblems(
             Optional<Topology> loadedTopology, TopologyReader reader, List<Policy> policies) {
         List<Diagnostic> all = new ArrayList<>(problems.list());

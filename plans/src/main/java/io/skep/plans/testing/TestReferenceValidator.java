@@ -56,6 +56,8 @@ public final class TestReferenceValidator {
     public void validateExpectations(Collection<Expectation> expectations, RunEvaluation evaluation) {
         SortedSet<String> declared = declaredNames();
         for (Expectation expectation : expectations) {
+            // If the topology was not fully evaluated, resources may be missing from it, so no name
+            // is rejected.
             boolean isDeclared = declared.contains(expectation.text())
                     || !topology.evaluation().isComplete()
                     || topology.resources().keySet().stream()
@@ -66,7 +68,11 @@ public final class TestReferenceValidator {
         }
     }
 
-    /** Reports each override whose target a run's topology does not have. A count of 0 is a reason, so it is only a warning. */
+    /**
+     * Warns about each override whose target is not in the run's topology. This is not an error,
+     * because the target may be missing on purpose: the run's variables may set its {@code count}
+     * to 0.
+     */
     public void validateOverrides(TestFile file, TestRun run, RunEvaluation evaluation) {
         Set<Address> declared = topology.resources().keySet();
         Stream.concat(file.overrides().stream(), run.overrides().stream())

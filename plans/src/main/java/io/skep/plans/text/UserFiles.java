@@ -26,7 +26,10 @@ public final class UserFiles {
 
     private static final int MAX_MEBIBYTES = 32;
 
-    /** Plans and states are larger than what users write: a plan holds the topology's sources and every resource. */
+    /**
+     * The size limit for saved plans and states. It is higher than the limit for files that users
+     * write, because a plan holds the topology's sources and every resource.
+     */
     private static final int MAX_STORED_MEBIBYTES = 256;
 
     /** Thrown when a file contains bytes that are not valid in its encoding. */

@@ -36,7 +36,7 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
             Attribute.required("file", new Type.Text(), "The image archive, relative to the topology's directory."),
             Attribute.optional(
                     "build",
-                    new Type.ListOf(new Type.Text(), true),
+                    new Type.ListOf(new Type.Text(), /* ordered= */ true),
                     "A command that creates the file if it is missing. Runs in the topology's directory."));
 
     @Override
@@ -79,9 +79,12 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
         return file.isComplete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
     }
 
-    /** Returns whether the run found the archive missing, or built from another spec than the desired one. */
+    /**
+     * Returns whether an archive is missing, or was built from a spec other than the desired one.
+     */
     public static boolean needsBuild(ReadContext context, Address address, Entries desired) {
-        // While a refresh runs, it may not have reached the archive yet.
+        // The Lookup is in the cache during a refresh. The refresh may not have reached the archive
+        // yet, so read the archive directly in that case.
         Observed observed = context.cache()
                 .get(RefreshTarget.Lookup.class)
                 .map(lookup -> new ArchiveType().read(context, lookup.targets().apply(address)))
@@ -92,7 +95,7 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return List.of(new BuildArchive(create.address(), create.after(), false));
+        return List.of(new BuildArchive(create.address(), create.after(), /* rebuild= */ false));
     }
 
     @Override
@@ -111,8 +114,8 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
      */
     private static List<Step> rebuildSteps(Address address, Entries before, Entries after) {
         return before.get("file").equals(after.get("file"))
-                ? List.of(new BuildArchive(address, after, true))
-                : List.of(new RemoveArchive(address, before), new BuildArchive(address, after, false));
+                ? List.of(new BuildArchive(address, after, /* rebuild= */ true))
+                : List.of(new RemoveArchive(address, before), new BuildArchive(address, after, /* rebuild= */ false));
     }
 
     @Override

@@ -56,6 +56,7 @@ record BuildArchive(
                                 result.exitCode(),
                                 result.stderr().strip()));
             }
+            // Reading the archive fails if the command did not produce a valid one.
             ImageArchive.read(archive.file());
             archive.finishBuild();
         } catch (IOException e) {

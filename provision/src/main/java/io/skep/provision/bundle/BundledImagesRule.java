@@ -31,6 +31,8 @@ public final class BundledImagesRule implements PlanCheck {
         if (engines.isEmpty()) {
             return List.of(); // without engines, there is no bundle to check
         }
+        // Collect the images of all bundles. Give up if any engine may get images from somewhere
+        // else.
         Set<String> bundled = new TreeSet<>();
         for (Address engine : engines) {
             EngineSpec spec = EngineSpec.of(planContext.spec(engine).orElse(Entries.NONE));
@@ -45,6 +47,8 @@ public final class BundledImagesRule implements PlanCheck {
             preloaded.forEach(reference ->
                     LocalFile.partName(reference).map(ImageTag::normalize).ifPresent(bundled::add));
         }
+        // Check each resource that changes. Skip images that are unknown, sensitive or built by
+        // skep.
         List<Diagnostic> warnings = new ArrayList<>();
         for (String kind : RequiredImages.KINDS.stream().sorted().toList()) {
             for (Address address : planContext.desiredAddresses(kind)) {

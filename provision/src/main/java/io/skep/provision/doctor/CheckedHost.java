@@ -79,7 +79,7 @@ record CheckedHost(
         try {
             results.put(host, future.get());
         } catch (CancellationException e) {
-            return;
+            return; // the inspection timed out
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof RemoteException)) {
                 throw new IllegalStateException("failed to inspect " + host, e.getCause());

@@ -51,8 +51,9 @@ public final class ContainerNetworking {
     private ContainerNetworking() {}
 
     /**
-     * Returns an error if container networking is broken on the host, or a warning if a reload of the system's settings
-     * would break it. Returns empty if no engine is running.
+     * Returns an error if container networking is broken on the host. Returns a warning if
+     * networking works now, but would break when the system's settings are reloaded. Returns empty
+     * if all is well, or if no engine is running.
      */
     @WithoutEffect("only advises the command")
     public static Optional<Problem> check(String name, ReadOnlyConnection host)
@@ -62,7 +63,7 @@ public final class ContainerNetworking {
             throw new RemoteException(
                     name + ": container networking could not be checked: "
                             + result.stderr().strip(),
-                    false);
+                    /* retryable= */ false);
         }
         List<String> faults = result.stdout()
                 .lines()

@@ -74,6 +74,10 @@ final class DiskChecks {
         return findings;
     }
 
+    /**
+     * Checks the free space in containerd's image directory, which {@code data_root} does not move.
+     * A negative amount means that it was not measured.
+     */
     private static Optional<Problem> checkImageSpace(String host, EngineDisk disk) {
         long free = disk.imageFreeKilobytes();
         return free < 0 || free >= LOW_FREE_KILOBYTES

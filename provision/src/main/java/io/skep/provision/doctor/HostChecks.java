@@ -38,7 +38,7 @@ public record HostChecks(List<String> configuredRanges) {
     public List<Problem> errors(String host, HostInspection inspection) {
         List<Problem> findings = new ArrayList<>(DiskChecks.errors(host, inspection));
         if (inspection.clockSkew().abs().compareTo(ERROR_SKEW) > 0) {
-            findings.add(skewFinding(true, host, inspection));
+            findings.add(skewFinding(/* fatal= */ true, host, inspection));
         }
         findOverlap(inspection, configuredRanges).ifPresent(message -> findings.add(poolFinding(host, message)));
         return findings;
@@ -50,7 +50,7 @@ public record HostChecks(List<String> configuredRanges) {
         findings.addAll(DiskChecks.warnings(host, inspection));
         if (inspection.clockSkew().abs().compareTo(WARNING_SKEW) > 0
                 && inspection.clockSkew().abs().compareTo(ERROR_SKEW) <= 0) {
-            findings.add(skewFinding(false, host, inspection));
+            findings.add(skewFinding(/* fatal= */ false, host, inspection));
         }
         if (inspection.swarmState().equals("error")
                 || inspection.swarmState().equals("locked")
@@ -103,7 +103,7 @@ public record HostChecks(List<String> configuredRanges) {
         if (engineVersions.size() > 1) {
             findings.add(Problem.warning(
                     "engine",
-                    "",
+                    /* host= */ "",
                     "the engines run different versions: " + String.join(", ", engineVersions),
                     "Set the same version in all engine blocks and run `skep apply`"));
         }

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Runs the checks of {@code skep doctor} on the hosts that a plan gives an engine or joins to the swarm, and rejects a
- * plan that is certain to fail there. The checks take about a second, twenty seconds if a port is blocked, and
+ * Rejects a plan that is certain to fail on a host, before apply runs its first step. It runs the checks of {@code skep
+ * doctor} on each host that gets an engine or joins the swarm. The checks take about a second, twenty seconds if a port is blocked, and
  * less than two minutes if a host does not respond. {@link EnginePreflight} then checks the engine changes, which
  * includes downloading the packages of an upgrade.
  *
@@ -92,8 +92,9 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
     }
 
     /**
-     * Adds the host's resource address to a finding, because the checks identify a host by name, but a host block
-     * accepts warnings by address. If several hosts share the name, returns the finding unchanged.
+     * Adds the host's resource address to a finding. The checks identify a host only by name, but
+     * the address is needed to tell whether the host's block accepts the warning. If several hosts
+     * share the name, returns the finding unchanged.
      */
     private static Problem withAddress(Problem finding, SortedMap<Address, CheckedHost> checkedHosts) {
         List<Address> named = checkedHosts.entrySet().stream()

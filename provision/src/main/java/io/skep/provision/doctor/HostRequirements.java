@@ -24,10 +24,10 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
     public List<SwarmPort> ports() {
         int dataPathPort = TopologyFacts.Swarm.in(resources).dataPathPort();
         return List.of(
-                new SwarmPort("tcp", MANAGEMENT_PORT, true),
-                new SwarmPort("tcp", 7946, false),
-                new SwarmPort("udp", 7946, false),
-                new SwarmPort("udp", dataPathPort, false));
+                new SwarmPort("tcp", MANAGEMENT_PORT, /* managersOnly= */ true),
+                new SwarmPort("tcp", 7946, /* managersOnly= */ false),
+                new SwarmPort("udp", 7946, /* managersOnly= */ false),
+                new SwarmPort("udp", dataPathPort, /* managersOnly= */ false));
     }
 
     /**
@@ -92,7 +92,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return overlays;
     }
 
-    /** A resource that the topology does not declare sets nothing. */
+    /** Returns a resource's spec, or an empty one if the topology does not declare the resource. */
     private Entries spec(Address address) {
         return Optional.ofNullable(resources.get(address)).map(Resource::spec).orElse(Entries.NONE);
     }

@@ -52,6 +52,8 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 joining.add(checked.name());
             }
         });
+        // Only the first MAX_HOSTS are probed, so put managers first, and joining hosts before
+        // members.
         endpoints.sort(Comparator.comparing((ProbeEndpoint endpoint) -> !endpoint.manager())
                 .thenComparing(endpoint -> !joining.contains(endpoint.name())));
         return new JoinProbe(
@@ -61,6 +63,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 hosts.joining().size() + hosts.members().size());
     }
 
+    /** Returns how the other hosts reach this one, or empty if that address is uncertain. */
     private static Optional<ProbeEndpoint> endpointFor(
             HostRequirements requirements, ReadContext context, Address host, CheckedHost checked, boolean joins) {
         ProbeEndpoint defaultEndpoint = ProbeEndpoint.of(
@@ -75,6 +78,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
         String defaultAddress =
                 joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
         String address = hasAdvertiseAddress ? node.advertiseAddr().known().orElse("") : defaultAddress;
+        // An address that is not on one of the host's interfaces means NAT.
         boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty()
                 || defaultEndpoint.localAddresses().contains(address);
         return isLocalAddress && IPV4.matcher(address).matches()
@@ -84,8 +88,12 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                         address,
                         defaultEndpoint.localAddresses(),
                         defaultEndpoint.manager(),
-                        context.observed(host.as(Kinds.FIREWALL)) instanceof Observed.Present))
+                        hasFirewall(context, host)))
                 : Optional.empty();
+    }
+
+    private static boolean hasFirewall(ReadContext context, Address host) {
+        return context.observed(host.as(Kinds.FIREWALL)) instanceof Observed.Present;
     }
 
     /** Returns whether there is a joining host and at least one other host to probe. */

@@ -22,8 +22,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the bundle an engine needs exists, is intact and suits the host. The check runs during planning, before
- * anything is changed.
+ * Checks that the bundle an engine needs exists, is intact and suits the host. The check runs
+ * during planning, before anything is changed.
+ *
+ * @param pinned the engine's spec, expanded with the bundle's contents
+ * @param file the bundle
  */
 record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
 
@@ -43,6 +46,8 @@ record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
                 .with(BundledEngine.BUNDLE_KEY, pinnedSpec.get(BundledEngine.BUNDLE_KEY))
                 .with(EngineSpec.PRELOAD, pinnedSpec.get(EngineSpec.PRELOAD));
         EngineSpec pinned = EngineSpec.of(pinnedSpec);
+        // If the host already has everything from the bundle, the file is not needed and is not
+        // checked.
         if (BundledEngine.isExpanded(pinned)
                 && observed instanceof Observed.Present(Entries values, Entries _)
                 && isInstalled(pinned, EngineSpec.of(values))) {

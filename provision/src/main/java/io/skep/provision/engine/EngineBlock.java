@@ -75,7 +75,11 @@ public final class EngineBlock implements BlockType {
         }
     };
 
-    /** These decide what other fields mean and which steps there are, although parts of them may be unknown. */
+    /**
+     * Requires that {@code profile} and {@code preload} are not unknown as a whole at plan time,
+     * because they decide what other fields mean and which steps the plan has. Their parts, such as
+     * one element of {@code preload}, may be unknown.
+     */
     private static void requireShapes(EvaluatedBlock block, String prefix, Entries settings) {
         Stream.of(EngineSpec.PROFILE, EngineSpec.PRELOAD)
                 .filter(field -> settings.get(field) instanceof Value.Later)

@@ -106,6 +106,8 @@ record EngineRefresher(
         }
         EngineFiles files = EngineFiles.read(host, name);
         survey(host, status, files.daemonJson());
+        // The observed values start with the settings in the host's files. The rest is added one
+        // attribute at a time.
         Entries values = withTls(observedSettings(files), host, files)
                 .with(EngineSpec.RUNNING, Values.bool(status.isOperational()))
                 .with(
@@ -151,6 +153,10 @@ record EngineRefresher(
                         status));
     }
 
+    /**
+     * Records in the {@link EngineSurvey} what was seen on the host besides the engine's
+     * attributes.
+     */
     private void survey(ReadOnlyConnection host, EngineStatus status, ObjectNode daemonJson)
             throws RemoteException, InterruptedException {
         boolean dockersRpms = EngineSources.getsDockersRpms(HostFacts.of(host), requested);
@@ -162,8 +168,10 @@ record EngineRefresher(
     }
 
     /**
-     * Returns whether an interrupted apply still owes the engine a restart. The host's files may already match the
-     * topology, in which case no other difference would put that restart in the plan.
+     * Returns whether an earlier apply left the engine in need of a restart. That apply was
+     * interrupted during an installation or a change of settings, or it refused a restart that its
+     * plan had not shown. The host's files may already match the topology, in which case no other
+     * difference would put the restart in the plan.
      */
     private boolean isInterrupted(ReadOnlyConnection host, EngineStatus status, EngineFiles files)
             throws RemoteException, InterruptedException {
@@ -273,6 +281,8 @@ record EngineRefresher(
                 || isInstalledFromFile(requested, host)) {
             return requestedBlock;
         }
+        // The installed engine is not from the configured file. Report the file in the state if the
+        // engine is from that one, and otherwise a checksum that matches no file.
         return stored.comesFrom(source) && isInstalledFromFile(stored, host)
                 ? target.stored().orElseThrow().get(source.keyword())
                 : block.with(EngineSource.SHA256, Values.text("another"));

@@ -56,6 +56,7 @@ public final class EngineSpecReader {
         if (spec.get("proxy") instanceof Entries proxy) {
             spec.put("proxy", ServiceDropIn.withDefaultNoProxy(proxy));
         }
+        // A stopped engine then differs from its spec, so the plan starts it.
         spec.put(EngineSpec.RUNNING, EngineSpec.TRUE);
         return Hardening.applyTo(new Entries(spec));
     }
@@ -76,6 +77,7 @@ public final class EngineSpecReader {
         }
         Entries values = read(body);
         EngineSpec spec = EngineSpec.of(values);
+        // read() removes this attribute once it has merged the hardened settings into the options.
         if (!(values.get(EngineSpec.HARDENING) instanceof Nothing)) {
             problems.add(Hardening.CANNOT_MERGE_ERROR);
         }
@@ -140,7 +142,10 @@ public final class EngineSpecReader {
         return values.get(name) instanceof Entries block && !block.entries().isEmpty();
     }
 
-    /** The source decides what its block means, so it must be known. */
+    /**
+     * Returns whether the spec names this source. Fails if the source is unknown, because a
+     * source's block cannot be validated without it.
+     */
     private static boolean hasSource(EngineSpec spec, EngineSource source) {
         return spec.source().require().equals(Optional.of(source));
     }

@@ -47,11 +47,12 @@ public final class EngineSteps {
             boolean renewCertificate,
             String nodeAddress,
             String rollbackVersion) {
-        static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), true, false, "", "");
+        static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), /* firstInstall= */ true, /* renewCertificate= */ false, /* nodeAddress= */ "", /* rollbackVersion= */ "");
     }
 
+    /** The difference that a plan shows for an engine whose last change was interrupted. */
     static final Difference INTERRUPTED =
-            new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), false);
+            new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), /* forcesReplacement= */ false);
 
     private EngineSteps() {}
 
@@ -62,7 +63,12 @@ public final class EngineSteps {
                 .toList();
     }
 
-    /** Where the plan has seen that a host has no engine, the installation records what a leftover file holds. */
+    /**
+     * Tells the step that configures a new engine which settings it takes over from the host, so
+     * that it can record their {@linkplain OriginalSettings original values}. If the plan has seen
+     * that an existing host has no engine, the step is returned unchanged: the installation then
+     * records the values in any leftover {@code daemon.json}.
+     */
     private static Step takingOver(ConfigureEngine step, Change.Create create, PlanContext context) {
         Address address = create.address();
         Change host = context.change(address.host());
@@ -70,8 +76,9 @@ public final class EngineSteps {
             return step;
         }
         Entries found = host instanceof Change.Replace ? Entries.NONE : observedValues(context, address);
-        // An interrupted first apply has stored its spec in the state, whether or not it wrote those settings to the
-        // host.
+        // An interrupted first apply stores its spec in the state, whether or not it wrote those
+        // settings to the host. So a stored setting counts as written only if the host has the same
+        // value.
         Set<String> written =
                 create.resumed() ? OriginalSettings.sharedNames(context.storedSpec(address), found) : Set.of();
         return step.withSpec(OriginalSettings.withTakeovers(step.spec(), written, found, create.resumed()));
@@ -89,8 +96,8 @@ public final class EngineSteps {
     }
 
     /**
-     * Returns only the steps that the differences require. An update without differences resumes an interrupted change
-     * and gets all steps.
+     * Returns only the steps that the differences require. An update that has no differences, or only {@link
+     * #INTERRUPTED}, resumes an interrupted change and gets all steps.
      *
      * @param settings the spec for the step that configures the engine
      */
@@ -111,7 +118,10 @@ public final class EngineSteps {
                 update.address(),
                 update.after(),
                 update.before(),
-                new ChangeScope(parts, false, renewCertificate, nodeAddress, previousVersion));
+                new ChangeScope(parts, /* firstInstall= */ false, renewCertificate, nodeAddress, previousVersion));
+        // The node of a running engine is drained before a restart. If the new settings are then
+        // rolled back, ConfigureDrainedEngine still succeeds, so that the node's steps can
+        // reactivate the node.
         boolean drained = !nodeAddress.isEmpty()
                 && EngineSpec.of(update.before()).running()
                 && differences.stream().anyMatch(EnginePart::requiresRestart);
@@ -128,9 +138,13 @@ public final class EngineSteps {
     }
 
     /**
-     * Returns whether the next plan would detect this change as drift if the step were rolled back but still stored as
-     * successful. A certificate renewal or a removed setting would go unnoticed, so a step with either must fail
-     * instead. A removed log option is the exception, because {@code log_opts} is compared as a whole.
+     * Returns whether the next plan would notice that this step was rolled back.
+     * {@link ConfigureDrainedEngine} succeeds even after a rollback, so the state then has the new
+     * spec, and only drift shows that the change is missing.
+     *
+     * <p>A missing certificate renewal is not drift, and neither is a removed setting that is still
+     * on the host. A step with either must therefore fail instead. A removed log option is the
+     * exception, because {@code log_opts} is compared as a whole.
      */
     private static boolean isRollbackDetectable(ConfigureEngine step) {
         return !step.renewCertificate()
@@ -188,9 +202,11 @@ public final class EngineSteps {
     }
 
     /**
-     * Returns the version that an upgrade can roll back to. That is the version in the state if an interrupted run may
-     * already have installed the new one, and otherwise the running version. Returns an empty string if that version
-     * satisfies the desired one, unless the engine gets another source, archive or bundle.
+     * Returns the version to reinstall if an upgrade fails, or an empty string if there is none.
+     *
+     * <p>Normally that is the running version. If an interrupted run may already have installed the
+     * new version, it is the version in the state. A version that already satisfies the spec is not
+     * being upgraded, so it is returned only if the engine gets another source, archive or bundle.
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
@@ -215,6 +231,10 @@ public final class EngineSteps {
                 .orElse("");
     }
 
+    /**
+     * Returns the steps that remove an engine. There are none if its host is unreachable or will be
+     * destroyed.
+     */
     static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         Address host = address.host();
         boolean reachable = context.observed(host) instanceof Observed.Present

@@ -183,7 +183,10 @@ public final class EngineType
         }
     }
 
-    /** Returns an option as text. The key of a nested option has dots. */
+    /**
+     * Returns an option as text, or an empty string if it is not a string or a boolean. The key of
+     * a nested option has dots, as in {@code features.cdi}.
+     */
     private static String option(Entries options, String key) {
         Value value = options;
         for (String name : key.split("\\.", -1)) {
@@ -211,7 +214,10 @@ public final class EngineType
         return copy.simulated() ? spec : forLab(spec, copy);
     }
 
-    /** Removes what a lab host cannot honor, and what would reach a real system, such as a log collector. */
+    /**
+     * Adapts a spec to a rehearsal's copy of the cluster. Removes the settings that the copy's
+     * hosts cannot honor, and those that would reach a real system, such as a log collector.
+     */
     private static Entries forLab(Entries real, CopyContext copy) {
         boolean isLab = copy.hasDriver(copy.address().host(), "lab");
         EngineSpec engine = EngineSpec.of(real);
@@ -335,7 +341,7 @@ public final class EngineType
 
     /**
      * Returns the differences that a change to a dependency causes in this engine. A rebuilt image archive must be
-     * loaded again, and a new certificate authority requires a new certificate.
+     * loaded again, a new certificate authority requires a new certificate, and a changed host setting may require a restart.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
@@ -345,14 +351,14 @@ public final class EngineType
                             EngineSpec.TLS + "." + EngineSpec.CERTIFICATE,
                             Values.text("of the former authority"),
                             Values.text(ServerCertificate.VALID),
-                            false))
+                            /* forcesReplacement= */ false))
                     : List.of();
         }
         if (SettingKinds.of(dependencyChange.address()).isPresent()
                 && HostSettings.needsRestart(EngineSpec.of(desired), dependencyChange)) {
             String block = dependencyChange.address().block().toString();
             return List.of(new Difference(
-                    EngineSpec.RESTARTS_FOR, Values.text(block), Values.text(block + " (changed)"), false));
+                    EngineSpec.RESTARTS_FOR, Values.text(block), Values.text(block + " (changed)"), /* forcesReplacement= */ false));
         }
         if (!dependencyChange.address().kind().equals(ArchiveType.KIND)) {
             return List.of();
@@ -361,12 +367,16 @@ public final class EngineType
                 .flatMap(archive -> ArchiveSpec.of(archive).file().known())
                 .filter(EngineSpec.of(desired).preload().known()::contains)
                 .map(file ->
-                        new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
+                        new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), /* forcesReplacement= */ false))
                 .stream()
                 .toList();
     }
 
-    /** {@code SettingsOrder} places a host's settings, because it can give way to the disruption rules. */
+    /**
+     * Returns false for a host setting, so that the engine's steps do not automatically wait for
+     * it. {@code SettingsOrder} orders the two instead. Unlike a dependency, its order can yield to
+     * the order in which nodes go out of service.
+     */
     @Override
     public boolean waitsFor(Change dependencyChange) {
         return SettingKinds.of(dependencyChange.address()).isEmpty();

@@ -86,8 +86,8 @@ public final class OverwrittenSettings {
     }
 
     /**
-     * Formats a value, hiding it if it may hold a credential. Warnings are stored in saved plans, and nothing marks
-     * values found on a host as sensitive.
+     * Formats a value, or hides it if it may hold a credential. A value found on a host is never
+     * marked as sensitive, so it would otherwise end up in the warning, which saved plans store.
      */
     private static String format(Difference difference, Value value) {
         String text = ValuePrinter.print(value);

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The fields that this module reads from the resources of other modules. */
+/**
+ * Typed views of resources that other modules define, such as hosts, nodes, networks and services.
+ * Each record has only the fields that the provision module reads.
+ */
 public final class TopologyFacts {
     private TopologyFacts() {}
 
@@ -23,7 +26,10 @@ public final class TopologyFacts {
     public record Host(String driver, DriverSettings settings, Optional<Long> port, String key) {
         private static final SpecReader<Host> READER = SpecReader.of(Host.class);
 
-        /** The address is a {@link Value} so that a message can leave out a sensitive one. */
+        /**
+         * The settings of a host's driver. The address stays a {@link Value}, so that a caller can
+         * tell whether it is sensitive and keep it out of messages.
+         */
         public record DriverSettings(Value address) {}
 
         public static Host of(Entries values) {
@@ -59,7 +65,10 @@ public final class TopologyFacts {
             @Named("data_path_port") MaybeKnown<Integer> givenDataPathPort, PartlyKnown<List<String>> defaultAddrPool) {
         private static final SpecReader<Swarm> READER = SpecReader.of(Swarm.class);
 
-        /** Returns the port to probe and to name, which is Docker's default unless another is known. */
+        /**
+         * Returns the port for overlay traffic, or Docker's default if it is unset or still
+         * unknown.
+         */
         public int dataPathPort() {
             return givenDataPathPort.known().filter(port -> port > 0).orElse(4789);
         }
@@ -97,7 +106,7 @@ public final class TopologyFacts {
                     .anyMatch(text -> text.contains(":"));
         }
 
-        /** Returns whether it is a macvlan or layer 2 ipvlan network, and has a subnet that names no gateway. */
+        /** Returns whether this is a macvlan or layer 2 ipvlan network with a subnet that has no gateway set. */
         public boolean lacksExternalGateway() {
             return options.known().containsKey("parent")
                     && !options.known().getOrDefault("ipvlan_mode", "").startsWith("l3")
@@ -133,7 +142,10 @@ public final class TopologyFacts {
 
         public record Mount(MaybeKnown<String> source) {}
 
-        /** The port and protocol are {@link Value}s so that a message can leave out a sensitive one. */
+        /**
+         * A service's {@code port} block. The published port and the protocol stay {@link Value}s,
+         * so that a caller can tell whether they are sensitive and keep them out of messages.
+         */
         public record Port(MaybeKnown<String> mode, Value published, Value protocol) {}
 
         public static Service of(Entries spec) {
@@ -145,12 +157,15 @@ public final class TopologyFacts {
             return image instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
         }
 
-        /** Returns whether it has constraints, or may turn out to. */
+        /**
+         * Returns whether the service has placement constraints, or its constraints are still
+         * unknown.
+         */
         public boolean mayBeConstrained() {
             return !constraints.known().isEmpty() || !constraints.isComplete();
         }
 
-        /** Returns whether it mounts the engine's socket, or the directory that holds it. */
+        /** Returns whether the service mounts the engine's socket, or the directory that holds it. */
         public boolean mountsEngineSocket() {
             return mounts.stream()
                     .anyMatch(mount -> mount.source().known().orElse("").matches("(/var)?/run(/|/docker\\.sock)?"));

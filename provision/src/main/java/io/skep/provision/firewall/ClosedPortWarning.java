@@ -16,9 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the ports that a plan closes, and warns about a published port that no firewall opens. Opening it on some nodes only is taken
- * to be deliberate. A service's spec does not say whether its Compose file binds a port to loopback, so the hint never
- * recommends opening one.
+ * Warns about a service's published port that no firewall opens. A port that is open on only some
+ * nodes causes no warning, because that is probably deliberate. During planning, this check also
+ * finds the ports that the plan closes.
+ *
+ * <p>The hint does not simply advise opening the port. The service may come from a Compose file
+ * that binds the port to loopback, and its spec does not record that.
  */
 public final class ClosedPortWarning implements PlanCheck {
 
@@ -42,7 +45,8 @@ public final class ClosedPortWarning implements PlanCheck {
                 .flatMap(spec -> spec.allow().stream())
                 .flatMap(allow -> FirewallPort.listOf(allow.ports().known()).stream())
                 .toList();
-        // A host-mode port is only on the nodes of the service's tasks, which may be those without a firewall.
+        // A host-mode port is published only on the nodes that run the service's tasks. Those nodes
+        // may have no firewall, so such ports are checked only if every node has one.
         boolean coversAllNodes =
                 firewalls.size() >= context.desiredAddresses(Kinds.NODE).size();
         List<Diagnostic> warnings = new ArrayList<>();

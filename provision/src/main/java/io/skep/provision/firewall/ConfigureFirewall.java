@@ -23,7 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Installs or changes a host's firewall, and keeps the new rules only if skep can still open a connection. */
+/**
+ * Installs or changes a host's firewall without locking skep out. The new rules are first loaded as
+ * a <em>trial</em>, which a timer on the host undoes. skep then confirms the trial over a new
+ * connection. If it cannot connect, the previous rules come back.
+ */
 public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost {
 
     @Override
@@ -31,7 +35,11 @@ public record ConfigureFirewall(Address address, Entries spec) implements StepOn
         return "Configure the firewall on " + address.label();
     }
 
-    /** Nothing listens on a machine that the plan creates. A server that takes the place of another has a past of its own. */
+    /**
+     * Declares that the step may close ports, unless the plan creates the machine, because nothing
+     * listens on a new machine. A replaced {@code generic} host does not count as new: its
+     * replacement is an existing server, on which programs may already listen.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         boolean isInUse = context.change(target()) instanceof Change.Replace replace
@@ -89,7 +97,10 @@ public record ConfigureFirewall(Address address, Entries spec) implements StepOn
         }
     }
 
-    /** The open connection proves nothing, because the rules accept established connections. */
+    /**
+     * Confirms the trial over a new connection. The existing connection would not show that skep
+     * can still connect, because the rules accept established connections.
+     */
     private void confirm(Connection host, String trial) throws RemoteException, InterruptedException {
         CommandResult result;
         try {
@@ -98,7 +109,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements StepOn
             throw new RemoteException(
                             address.label() + ": skep cannot open a new connection with the new firewall rules ("
                                     + failure.getMessage() + "). " + undo(host, trial),
-                            false,
+                            /* retryable= */ false,
                             failure)
                     .advising(
                             NextStep.manual(
@@ -108,7 +119,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements StepOn
             throw new RemoteException(
                             address.label() + ": the new firewall rules were not kept: "
                                     + result.stderr().strip(),
-                            false)
+                            /* retryable= */ false)
                     .advising(TimeLimits.raise());
         }
     }

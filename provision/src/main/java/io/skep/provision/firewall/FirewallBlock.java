@@ -43,7 +43,7 @@ public final class FirewallBlock implements NestedBlockType {
 
     static final Value ACTIVE = Values.text("active");
 
-    private static final Type STRINGS = new Type.ListOf(new Type.Text(), false);
+    private static final Type STRINGS = new Type.ListOf(new Type.Text(), /* ordered= */ false);
     private static final Pattern WITH_PORT = Pattern.compile("(?:\\[.*]|[^:]*):(\\d{1,5})");
 
     /** The schema of the block. */
@@ -53,8 +53,8 @@ public final class FirewallBlock implements NestedBlockType {
                     "The addresses or CIDR blocks that may reach SSH and the engine's TLS port. Default: any."))
             .withBlock(
                     ALLOW,
-                    false,
-                    true,
+                    /* required= */ false,
+                    /* repeated= */ true,
                     Schema.of(
                             Attribute.required(
                                     PORTS, STRINGS, "The ports to open, such as \"80\", \"53/udp\" or \"8000-8100\"."),
@@ -120,7 +120,10 @@ public final class FirewallBlock implements NestedBlockType {
         }
     }
 
-    /** Returns whether a host has a firewall that is certain to let no client reach a TCP port. */
+    /**
+     * Returns whether a host's firewall is certain to block a TCP port for all clients. Returns
+     * false if the host has no firewall.
+     */
     public static boolean closes(SortedMap<Address, Resource> resources, Address host, int port) {
         Resource firewall = resources.get(host.as(FirewallType.KIND));
         return firewall != null
@@ -183,7 +186,11 @@ public final class FirewallBlock implements NestedBlockType {
                 && Values.itemsOf(block, attribute).isEmpty();
     }
 
-    /** Workers open the manager port too, so that a promotion needs no change to the firewall. */
+    /**
+     * Returns the swarm ports to open for a node, or {@link Value#NOTHING} if the host is not in
+     * the swarm. Workers open the manager port too, so that a promotion needs no change to the
+     * firewall.
+     */
     private static Value swarmPorts(SortedMap<Address, Resource> resources, Address address) {
         Resource node = resources.get(address);
         if (node == null) {
@@ -216,7 +223,13 @@ public final class FirewallBlock implements NestedBlockType {
                 .orElse(Value.NOTHING);
     }
 
-    /** Returns an expression over a {@code value} that providers give at apply, in which {@code port} finds an address's port. */
+    /**
+     * Defers the computation of a port whose input comes from a provider and is unknown until
+     * apply. Returns empty for any other input.
+     *
+     * @param expression the HCL expression to evaluate at apply. In it, {@code value} is the input,
+     *     and {@code port} is a regular expression that captures the port of an address.
+     */
     private static Optional<Value> ifUnknown(Value value, String expression) {
         return value instanceof Value.Later later && later.origins().stream().allMatch(Value.Origin::isFromProvider)
                 ? Optional.of(new Value.Later(

@@ -59,7 +59,12 @@ public final class FirewallType extends OnHostType {
         return List.of(FirewallBlock.MEMBER);
     }
 
-    /** Returns the outputs, which say whether the firewall must be told about changes of membership. */
+    /**
+     * Returns a firewall's outputs.
+     *
+     * @param member whether its host is in the swarm, so that the firewall must be updated when
+     *     members join or leave
+     */
     static Entries outputs(boolean member) {
         return Entries.NONE.with(FirewallBlock.MEMBER, Values.bool(member));
     }

@@ -15,11 +15,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Opens the swarm ports before a node joins, and closes them after it has left. Dependencies would do that too, but
- * replacing a firewall would then replace its node.
+ * Opens the swarm ports before a node joins, and closes them after it has left. A dependency of the node on its
+ * firewall would give the same order, but replacing the firewall would then replace the node.
  *
  * <p>This rule yields wherever the swarm's rules have ordered two steps the other way: the steps
  * that drain a replaced node, for example, precede the creation of its new firewall.
+ *
+ * <p>An <em>admission</em> adds a member's addresses to the firewalls, and a <em>revocation</em> removes them.
  */
 public final class FirewallsAroundMembership implements OrderRule {
 
@@ -44,12 +46,14 @@ public final class FirewallsAroundMembership implements OrderRule {
                 order(graph, graph.steps(nodeOf(closing)), List.of(closing));
             }
         }
-        // A firewall is written with the members of that moment, so they must not change meanwhile.
+        // Configuring a firewall writes the current list of members, so admissions and revocations
+        // must not run at the same time.
         order(graph, admissions, configurations);
         orderAfterDepartures(graph, context, configurations);
         order(graph, configurations, revocations);
         if (!removals.isEmpty() && context.desiredAddresses(MemberType.KIND).isEmpty()) {
-            // Nothing admits a new node to the last firewalls, so it waits until they are gone.
+            // The plan removes the swarm's last firewalls, so it has no step that admits a new node
+            // to them. They would block that node, so it waits until they are gone.
             order(graph, removals, stepsOf(graph, Kinds.NODE, node -> context.change(node) instanceof Change.Create));
         }
         if (!configurations.isEmpty()) {
@@ -61,7 +65,12 @@ public final class FirewallsAroundMembership implements OrderRule {
         return List.of();
     }
 
-    /** A leaving node needs its own swarm ports until it has left, and new firewalls do not know it as a member. */
+    /**
+     * Configures a firewall only after the departing nodes that it would cut off have left the
+     * swarm. There are two cases. The firewall's own node is leaving, and needs its swarm ports
+     * until it has left. Or another node is leaving that was never admitted as a member, so the new
+     * rules would block it.
+     */
     private static void orderAfterDepartures(StepGraph graph, PlanContext context, List<Node> configurations) {
         for (Node configuration : configurations) {
             Address own = nodeOf(configuration);

@@ -30,7 +30,11 @@ final class Members {
 
     static final String ADDRESSES = "addresses";
 
-    /** The target of every step that rewrites the members on all firewalls, so that no update overwrites another. */
+    /**
+     * A placeholder address that serves as a lock. Every step that rewrites the members on all
+     * firewalls uses it as its target, so those steps run one at a time and cannot overwrite each
+     * other's updates.
+     */
     static final Address LOCK = Address.of(MemberType.KIND, "all");
 
     private static final Command SHOW_ADDRESSES = Command.readOnly("ip", "-o", "addr", "show");
@@ -50,8 +54,9 @@ final class Members {
     private Members() {}
 
     /**
-     * Returns the addresses from which a member's packets may arrive: those of its interfaces, since its routes choose
-     * among them, and those that it advertises, which differ behind NAT.
+     * Returns the addresses from which a member's packets may arrive. These include the addresses
+     * of all its interfaces, because its routes may choose any of them. They also include the
+     * addresses that it advertises, which differ from those behind NAT.
      */
     static SortedSet<String> addressesOf(ReadContext context, ReadOnlyConnection connection, Address host, Entries spec)
             throws RemoteException, InterruptedException {

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Renders the nftables table {@code inet skep}. A packet must pass every table, so its rules hold whatever Docker's
- * own rules accept.
+ * Renders the nftables table {@code inet skep}. A packet must pass every table, so a packet that
+ * this table drops is dropped even if Docker's own rules accept it.
  */
 final class Ruleset {
 
@@ -96,10 +96,16 @@ final class Ruleset {
     }
 
     /**
-     * Docker translates the destination of a published port before any filter runs, and then forwards the packet. The
-     * port that the client asked for is known only to connection tracking. A neighbor can also route packets straight to
-     * a container's address, which is how a bridge in gateway mode {@code routed} publishes ports. The control script
-     * fills the chain {@code direct} with the bridges that stay closed to such packets.
+     * Returns the rules for traffic to containers, which can arrive in two ways.
+     *
+     * <p>For a published port, Docker rewrites the destination (DNAT) before any filter runs, and
+     * then forwards the packet. The rules therefore match the original port, which only connection
+     * tracking still knows.
+     *
+     * <p>A machine on the same network can also route packets straight to a container's address. A
+     * bridge in gateway mode {@code routed} publishes its ports that way. Such packets go through
+     * the chain {@code direct}, in which the firewall's control script on the host lists the
+     * bridges that stay closed to them.
      */
     private static List<String> forwardRules(FirewallSpec spec) {
         List<String> rules = new ArrayList<>(List.of(
@@ -129,7 +135,10 @@ final class Ruleset {
         return rules;
     }
 
-    /** Returns the start of a rule for each source, or one empty start if the attribute is not set. */
+    /**
+     * Returns a rule prefix that matches each source address. If the attribute is not set, returns
+     * one empty prefix, which matches any source.
+     */
     private static List<String> sources(List<String> known, Value attribute) {
         return attribute instanceof Value.Nothing
                 ? List.of("")
@@ -152,7 +161,7 @@ final class Ruleset {
         return switch (port.protocol()) {
             case "tcp" -> 6;
             case "udp" -> 17;
-            default -> 132;
+            default -> 132; // SCTP
         };
     }
 

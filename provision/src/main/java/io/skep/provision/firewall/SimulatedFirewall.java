@@ -15,7 +15,10 @@ import java.util.SortedMap;
  */
 public record SimulatedFirewall(SortedMap<String, String> files) {
 
-    /** The file with what listens on a simulated host, as {@link PortListener} reads it. Nothing does unless it is written. */
+    /**
+     * The file that lists the ports in use on a simulated host, in the format that
+     * {@link PortListener} reads. If the file does not exist, nothing is listening.
+     */
     public static final String LISTENERS = "/run/listeners";
 
     private static final String CONTROL = FirewallScripts.DIRECTORY + "/control";

@@ -41,29 +41,46 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Applies or removes one setting on one host. The host reverts the change if it fails, and also if it concerns access to the host
- * and skep cannot log in again.
+ * Applies or removes one host setting on one host. The host reverts a change that fails. It also
+ * reverts a change that affects access to the host, if skep cannot log in again afterwards.
  *
+ * @param remove whether to undo the setting instead of applying it
  * @param dropped the packages, repositories or parameters that no block on the host names any more
- * @param markers what the change leaves for {@link RestartForSettings} to do
- * @param rolling whether the host is in use, so that the change goes in batches and stops at a failure
+ * @param markers the marker files that the change creates, to make {@link RestartForSettings}
+ *     restart the engine or reboot the host
+ * @param rolling whether the host is in use. Such hosts are changed in batches, and the rollout
+ *     stops at a failure.
  */
 public record ChangeSetting(
         Address address, Entries spec, boolean remove, List<String> dropped, List<String> markers, boolean rolling)
         implements Step {
 
-    /** The fields that a step adds to the spec. All but the first two are components of {@link SettingIntent}. */
+    // Planning adds the following fields to the spec of a step.
+
+    /** Present if undoing the setting erases content on the host. */
     static final String LOSES_CONTENT = "loses_content";
 
+    /**
+     * Present if the change restarts the engine along with a unit, on a node that is not drained.
+     */
     static final String SKIPS_DRAIN = "skips_drain";
+    /** The fields that {@code ignore_changes} leaves as they are: {@link SettingIntent#ignored}. */
     static final String KEPT = "kept";
+    /** Holds {@link SettingIntent#arriving}. */
     static final String ARRIVING = "arriving";
+    /** The fields that the plan shows as changing: {@link SettingIntent#differs}. */
     static final String DIFFERS = "differs";
 
     private static final int SHOWN_LINES = 12;
     private static final int ATTEMPTS = 100;
 
-    /** An earlier release planned a step that only makes containerd wait with {@code containerd_waits} instead of {@code differs}. */
+    /**
+     * The fields that planning has added to the spec.
+     *
+     * @param containerdWaits set only in a plan that an earlier release saved. It marks a step
+     *     whose only change is to make containerd wait for a mount. It is read as an empty
+     *     {@code differs}.
+     */
     private record Added(
             List<String> kept, List<String> arriving, Optional<List<String>> differs, boolean containerdWaits) {
         static final SpecReader<Added> READER = SpecReader.of(Added.class);
@@ -91,7 +108,9 @@ public record ChangeSetting(
 
     private SettingIntent intent(Phase phase, Entries values, boolean sensitive, String login, Ownership owner) {
         Added added = Added.READER.read(values);
-        // A claim may have been unknown to the plan.
+        // A claim is one thing that the setting manages, such as a package. If a claim was unknown
+        // at plan time, the plan may wrongly list it as dropped, so the actual claims are taken out
+        // of that list.
         List<String> claims = remove ? List.of() : kind().read(address, values).claims();
         return new SettingIntent(
                 phase,
@@ -104,7 +123,10 @@ public record ChangeSetting(
                 owner);
     }
 
-    /** Returns what the step would decide if the host stayed as the refresh has read it. */
+    /**
+     * Predicts the change that this step will make, assuming that the host stays as the refresh
+     * found it.
+     */
     SettingChange rehearse(SettingReadings.Reading reading) {
         SettingIntent intent = intent(
                 Phase.PLAN,
@@ -157,7 +179,7 @@ public record ChangeSetting(
         }
         for (int attempt = 1; !tryChange(context, values, intent); attempt++) {
             if (attempt == ATTEMPTS) {
-                throw new RemoteException(target().label() + ": another run keeps changing the host's settings", true);
+                throw new RemoteException(target().label() + ": another run keeps changing the host's settings", /* retryable= */ true);
             }
             context.sleep(Duration.ofSeconds(1));
         }
@@ -170,7 +192,11 @@ public record ChangeSetting(
                         SettingType.outputs(kind(), setting.claims()), IgnoredSettingFields.in(spec), Entries.NONE);
     }
 
-    /** Returns false, and changes nothing, if another topology has made a change between the reading and this one. */
+    /**
+     * Reads the host, decides what to change, and makes that change. Returns false, and changes
+     * nothing, if another topology changed the host's settings after the read. The caller then
+     * tries again.
+     */
     private boolean tryChange(ApplyContext context, Entries values, SettingIntent intent)
             throws RemoteException, InterruptedException {
         Setting setting = kind().read(address, values);
@@ -194,7 +220,8 @@ public record ChangeSetting(
 
     private void validate(Entries values, SettingIntent intent) {
         Map<String, String> problems = kind().problems(address, values).errors();
-        // What others have added need not be in a form that skep accepts.
+        // If ignore_changes covers one of these fields, something other than skep may have written
+        // its value, in a form that skep would reject. So errors in such a field do not count.
         Stream.of("keys", "target", "sha256").filter(intent::ignores).forEach(problems::remove);
         if (!problems.isEmpty()) {
             throw new UserError(
@@ -216,15 +243,20 @@ public record ChangeSetting(
     private SettingFacts answer(CommandResult result) throws RemoteException {
         List<SettingFacts> answers = SettingFacts.parse(result.stdout());
         if (answers.isEmpty()) {
-            throw new RemoteException(target().label() + ": " + (result.stdout() + result.stderr()).strip(), false)
+            throw new RemoteException(target().label() + ": " + (result.stdout() + result.stderr()).strip(), /* retryable= */ false)
                     .advising(advice());
         }
         return answers.getLast();
     }
 
+    /**
+     * Runs the command that makes the change, and confirms any trial that it started. Returns false
+     * if the host refused the command because its settings have changed since they were read.
+     */
     private boolean carryOut(ApplyContext context, Connection host, Command command)
             throws RemoteException, InterruptedException {
-        // Each attempt decides again, after any earlier one has ended, so it must not get that one's result.
+        // The ID of a detached command includes the time. Each attempt builds a new command, and
+        // with the same ID it would get the result of the previous attempt.
         SettingFacts said = answer(
                 kind().has(Trait.DETACHED)
                         ? host.runDetached(

@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The restic that a setting gives its host.
+ * The version of restic that a host setting installs, as far as it is known at plan time.
  *
- * @param version a version, {@link #NONE} if the system has no package, or empty if that is not known
- * @param reported whether the host said so; otherwise it follows from the name of an image or an archive
+ * @param version the version; {@link #NONE} if the system has no restic package; an empty string if
+ *     the version is unknown
+ * @param reported whether the host reported the version. Otherwise it is a guess from the name of
+ *     the host's system or image, or of the restic archive.
  */
 record HostRestic(String version, boolean reported) {
 
@@ -26,7 +28,10 @@ record HostRestic(String version, boolean reported) {
 
     private static final Pattern RELEASE = Pattern.compile("restic[_-]v?(\\d+\\.\\d+\\.\\d+)[^/]*$");
 
-    /** The systems whose package is missing or old, by the names of their images. */
+    /**
+     * The restic version of each system whose package is missing or old. Each key is a regular
+     * expression for the name of the system or its image.
+     */
     private static final Map<String, String> PACKAGES = Map.of(
             "\\b(rocky|alma|rhel|centos|oracle-?linux|al2023|amzn2|amazon-?linux)", NONE,
             "ubuntu.*20[.-]?04(?!\\d)|focal", "0.9.6",
@@ -41,8 +46,8 @@ record HostRestic(String version, boolean reported) {
      */
     static HostRestic of(Setting setting, Entries host, Optional<SettingFacts> facts) {
         return facts.flatMap(said -> reportedVersion(setting, said))
-                .map(version -> new HostRestic(version, true))
-                .orElseGet(() -> new HostRestic(guessVersion(setting, host, facts), false));
+                .map(version -> new HostRestic(version, /* reported= */ true))
+                .orElseGet(() -> new HostRestic(guessVersion(setting, host, facts), /* reported= */ false));
     }
 
     /** Returns the version that is installed, or else the one that the package manager would install. */
@@ -83,7 +88,7 @@ record HostRestic(String version, boolean reported) {
         });
     }
 
-    /** Returns whether it cannot read repository format 2, which 0.14 and later create. */
+    /** Returns whether this version predates 0.14, and so cannot read repository format 2, which later versions create. */
     boolean isOld() {
         return version.matches("0\\.(\\d|1[0-3])(\\D.*)?");
     }

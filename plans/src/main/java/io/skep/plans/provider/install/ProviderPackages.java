@@ -27,7 +27,12 @@ public final class ProviderPackages {
         this(topologyDirectory, environment, _ -> {});
     }
 
-    /** Reports when it first hashes or unpacks a large package of the filesystem mirror, which can take many seconds. */
+    /**
+     * Creates a finder that reports slow work.
+     *
+     * @param progress is told when a large package of the filesystem mirror is first hashed or
+     *     unpacked, which can take many seconds
+     */
     public ProviderPackages(Path topologyDirectory, Map<String, String> environment, Consumer<String> progress) {
         this.directory = topologyDirectory;
         this.mirror = FilesystemMirror.of(topologyDirectory, environment);
@@ -54,6 +59,8 @@ public final class ProviderPackages {
                 builds.addAll(mirror.builds(release, cache));
                 builds.addAll(cache.builds(release));
             }
+            // If no build matches the lock file, look among those that Terraform or OpenTofu
+            // installed.
             if (pin.isPresent()
                     && builds.stream()
                             .noneMatch(build -> build.matches(pin.get().hashes()))) {
@@ -84,7 +91,7 @@ public final class ProviderPackages {
         }
     }
 
-    /** Returns the checksums that a topology's lock file has for a provider, each with the locked version. */
+    /** Returns a map from each checksum in a provider's lock file entry to the locked version. */
     public static SortedMap<String, String> lockedHashes(Path directory, ProviderSource source) {
         SortedMap<String, String> versions = new TreeMap<>();
         ProviderLock.read(directory)
@@ -99,8 +106,10 @@ public final class ProviderPackages {
         return ProviderSource.at(Stream.concat(ProviderLock.read(directory).addresses().stream(), mirror.addresses()));
     }
 
+    /** Returns the locked version, or fails if the constraint does not allow it. */
     static ProviderVersion lockedVersion(ProviderSource source, Pin pin, VersionConstraint constraint) {
-        // Without a constraint, a locked pre-release stays usable.
+        // An empty constraint allows no pre-release. It is not checked, so that a locked
+        // pre-release stays usable.
         if (!constraint.toString().isEmpty() && !constraint.allows(pin.version())) {
             throw new UserError(
                     ProviderLock.FILE + " locks provider " + source + " at " + pin.version()

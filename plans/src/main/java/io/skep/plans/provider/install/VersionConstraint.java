@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 /** Conditions on the version of a provider or module, in Terraform's syntax. A pre-release is allowed only if it is named exactly. */
 public final class VersionConstraint {
 
-    /** In the order of a lock file's normal form. */
+    /**
+     * The operators, in the order in which a lock file lists conditions on the same version.
+     * {@code ~> 3.5.1} is {@code SAME_MINOR}, and {@code ~> 3.5} is {@code SAME_MAJOR}.
+     */
     private enum Operator {
         ABOVE("> "),
         AT_LEAST(">= "),
@@ -106,7 +109,10 @@ public final class VersionConstraint {
                 && (version.preRelease().isEmpty() || exact().isPresent());
     }
 
-    /** Returns whether a condition excludes a version and all later ones. */
+    /**
+     * Returns whether some condition sets an upper limit that excludes the given version and all
+     * later ones. The implicit limit of {@code ~>} does not count.
+     */
     public boolean allowsOnlyBelow(String version) {
         ProviderVersion limit = ProviderVersion.parse(version).orElseThrow();
         return terms.stream().anyMatch(term -> switch (term.operator) {

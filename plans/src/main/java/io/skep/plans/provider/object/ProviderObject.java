@@ -17,14 +17,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An object as the state stores it, in the output {@link Deciding#OBJECT}. Only the provider reads it. The resource's other
- * outputs are its {@link ObjectView}.
+ * The object that a Terraform provider manages for one resource, as the state stores it. It is kept
+ * whole in the hidden output {@link Deciding#OBJECT}, to be passed back to the provider.
+ * Expressions and plans use the resource's other outputs, which an {@link ObjectView} derives from
+ * the object.
  *
- * @param provider the provider configuration that manages it
- * @param writer the source and version of the provider that wrote it
- * @param identity as the provider's client returned it, or null
- * @param tainted whether its creation failed, so that it must be replaced
- * @param movedFrom the type that it still has, if it was moved to another and that type's provider has not converted it yet
+ * @param provider the provider configuration that manages the object
+ * @param writer the source and version of the provider that wrote the object
+ * @param schemaVersion the version of the provider's schema that {@code value} conforms to
+ * @param value the object's attributes
+ * @param privateData the bytes that the provider keeps with the object, in Base64
+ * @param identity the resource identity that the provider returned, or {@link Value#NOTHING}
+ * @param tainted whether the object's creation failed, so that it must be replaced
+ * @param movedFrom the previous resource type, if the resource was moved to another type and the
+ *     provider has not converted the object yet
  */
 public record ProviderObject(
         Address provider,
@@ -73,12 +79,19 @@ public record ProviderObject(
     }
 
     /**
-     * Returns the resource's outputs. The digest covers what a configuration can set, so a counter or a time stamp that moves at
-     * each read makes no plan stale.
+     * Returns the resource's outputs: this object, and the attributes that the view derives from
+     * it.
      *
-     * @param earlier the outputs so far, of which those that are no longer set are removed
+     * <p>The object is stored with a digest of its ID and of the attributes that a configuration
+     * can set. The digest leaves out read-only attributes, so a counter or a timestamp that changes
+     * at each read does not make a saved plan stale.
+     *
+     * @param earlier the resource's previous outputs. The result removes each one that the object
+     *     no longer sets.
      */
     public Entries toOutputs(ObjectView view, Entries earlier) {
+        // FIRST_ID is stored only for an object that has no creation token and whose ID has
+        // changed.
         Entries stored = Entries.of(Map.of(
                         "format", Values.number(FORMAT),
                         "provider", Values.text(provider.toString()),
@@ -105,12 +118,18 @@ public record ProviderObject(
                                 new Masked(digest, StoredSecret.of(stored).source())));
     }
 
-    /** Returns the address whose type the object has. */
+    /**
+     * Returns the address with the type that the object still has: the old one after an unconverted
+     * move.
+     */
     public Address typedAddress(Address address) {
         return movedFrom.map(address::as).orElse(address);
     }
 
-    /** Returns the outputs that remove these. */
+    /**
+     * Returns an update that removes all the given outputs, by setting each to
+     * {@link Value#NOTHING}.
+     */
     public static Entries removing(Entries outputs) {
         return (Entries) OpaqueValues.mapElements(outputs, _ -> Value.NOTHING);
     }
@@ -131,7 +150,11 @@ public record ProviderObject(
                 : Optional.empty();
     }
 
-    /** Returns the ID with which an object came into the state, which stands in for its creation. An update or a read may change the ID. */
+    /**
+     * Returns the ID that an object had when it entered the state. An update or a read may change
+     * the current ID. The first ID identifies an object that has no {@linkplain #creationOf
+     * creation token}.
+     */
     public static Optional<Value> firstIdOf(Entries outputs) {
         return StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored
                 ? Stream.of(stored.get(FIRST_ID), ValueSchema.part(stored.get("attributes"), "id"))
@@ -140,7 +163,10 @@ public record ProviderObject(
                 : Optional.empty();
     }
 
-    /** Returns the earlier outputs to pass to {@link #toOutputs} for an object that this step creates. */
+    /**
+     * Returns the outputs with a step's ID as the {@linkplain #creationOf creation token}. A step
+     * that creates an object passes the result to {@link #toOutputs} as {@code earlier}.
+     */
     public static Entries createdBy(String stepId, Entries earlier) {
         return earlier.with(Deciding.OBJECT, StoredSecret.of(Entries.NONE.with(CREATION, Values.text(stepId))));
     }

@@ -18,10 +18,11 @@ public interface ProviderClient {
     /**
      * A provider's answer.
      *
-     * @param value the object, which is null if it does not exist, but means nothing beside errors unless it was applied
+     * @param value the object, or {@link Value#NOTHING} if it does not exist. Ignore it if there are errors, except
+     *     in the reply of {@link ProviderClient#apply}.
      * @param privateData the bytes that the provider keeps with the object, in Base64
-     * @param identity what identifies the object, as its {@code version} and {@code attributes}, or null if its type has none
-     * @param replacePaths the attributes whose change forces replacement, each as its keys from the top
+     * @param identity what identifies the object, as its {@code version} and {@code attributes}, or {@link Value#NOTHING} if its type has none
+     * @param replacePaths the attributes whose change forces replacement, each as a path of keys from the object's root
      * @param legacy whether the provider's SDK cannot promise that results match plans
      */
     record Reply(
@@ -44,11 +45,11 @@ public interface ProviderClient {
         }
 
         public static Reply of(Value value) {
-            return new Reply(value, "", List.of(), false, List.of(), List.of());
+            return new Reply(value, /* privateData= */ "", List.of(), /* legacy= */ false, List.of(), List.of());
         }
 
         public static Reply failure(String error) {
-            return new Reply(Value.NOTHING, "", List.of(), false, List.of(error), List.of());
+            return new Reply(Value.NOTHING, /* privateData= */ "", List.of(), /* legacy= */ false, List.of(error), List.of());
         }
 
         public Reply withValue(Value other) {
@@ -62,15 +63,19 @@ public interface ProviderClient {
         /** Returns this reply, or throws its errors. */
         public Reply orThrow() throws RemoteException {
             if (!errors.isEmpty()) {
-                throw new RemoteException(String.join("; ", errors), false);
+                throw new RemoteException(String.join("; ", errors), /* retryable= */ false);
             }
             return this;
         }
     }
 
-    /** Validates and sets the provider's configuration, once, before any call but {@link #validate}. */
+    /**
+     * Validates and sets the provider's configuration. Call it once. Only {@link #validate} may be
+     * called before it.
+     */
     Reply configure(Value config) throws RemoteException, InterruptedException;
 
+    /** Validates the configuration of a resource, or of a data source if {@code data} is true. */
     Reply validate(TypeSchema type, boolean data, Value config) throws RemoteException, InterruptedException;
 
     /** Converts an object that another version of the provider wrote. */
@@ -106,12 +111,16 @@ public interface ProviderClient {
         return Reply.failure(type.name() + " has no identity, so import it by its ID");
     }
 
-    /** Plans a change. The prior object is null for a create, and the proposed one and the configuration for a destroy. */
+    /**
+     * Plans a change. For a create, {@code prior} is {@link Value#NOTHING}. For a destroy,
+     * {@code proposed} and {@code config} are both {@link Value#NOTHING}.
+     */
     Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity)
             throws RemoteException, InterruptedException;
 
     /**
-     * Applies a planned change. If the thread is interrupted, asks the provider to stop, and still returns a reply that comes soon.
+     * Applies a planned change. If the thread is interrupted, asks the provider to stop. If the provider then replies
+     * soon, that reply is still returned.
      *
      * @param context proves that a step is calling
      */
@@ -121,7 +130,7 @@ public interface ProviderClient {
 
     /** Calls a function that the schema has. */
     default Reply call(FunctionSchema function, List<Value> arguments) throws RemoteException, InterruptedException {
-        throw new RemoteException("the provider has no functions", false);
+        throw new RemoteException("the provider has no functions", /* retryable= */ false);
     }
 
     /** Returns false once the provider has exited or missed a deadline. */

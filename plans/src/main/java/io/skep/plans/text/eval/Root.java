@@ -42,14 +42,18 @@ public sealed interface Root {
         }
 
         /**
-         * Returns whether a saved plan stores the members in plain text. For a member that has a {@link #definition},
-         * the inputs of that expression determine this instead.
+         * Returns whether a saved plan stores the members in plain text. The result does not apply
+         * to a member that has a {@link #definition}: how that member is stored depends on the
+         * inputs of its expression.
          */
         default boolean keptInClear() {
             return false;
         }
 
-        /** Returns whether a bare word that equals a member's name is probably meant as that member. */
+        /**
+         * Returns whether an error message may suggest a member of this group for an undefined
+         * name, such as {@code var.tag} for {@code tag}.
+         */
         default boolean hasNamedMembers() {
             return true;
         }

@@ -148,7 +148,11 @@ public final class DaemonSettings {
         return RELOADABLE_KEYS.containsAll(keys);
     }
 
-    /** Returns the new file with an empty list or false for each such key that only the old one has. */
+    /**
+     * Returns {@code after}, plus each reloadable key that only {@code before} has, set to an empty
+     * list or false. A reload ignores a missing key, so this is the way to clear that key in a
+     * running engine.
+     */
     static ObjectNode withRemovedKeysEmpty(ObjectNode before, ObjectNode after) {
         ObjectNode result = after.deepCopy();
         for (String key : before.propertyNames()) {
@@ -165,6 +169,10 @@ public final class DaemonSettings {
         }
     }
 
+    /**
+     * Updates the labels in a file: sets the desired ones, deletes the removed ones, and keeps all
+     * others in their order.
+     */
     static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries removedSettings) {
         if (desired.isEmpty() && removedSettings.entries().isEmpty()) {
             return;

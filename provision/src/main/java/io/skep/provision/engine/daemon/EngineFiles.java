@@ -30,8 +30,9 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     public static final String STATIC_BINARIES = STATIC_VERSIONS + "/current";
 
     /**
-     * A line of shell that makes a script find the programs of a static engine, as its unit does. Only {@code docker}
-     * and {@code dockerd} are linked into the standard path, and dockerd validates that it can find {@code docker-proxy}.
+     * A line of shell that puts a static engine's programs on the PATH, as its systemd unit does.
+     * Only {@code docker} and {@code dockerd} are linked into the standard path, but {@code dockerd
+     * --validate} fails unless it also finds {@code docker-proxy}.
      */
     public static final String FIND_STATIC_BINARIES = "PATH=" + STATIC_BINARIES + ":$PATH\n";
 
@@ -48,6 +49,7 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     public static final List<String> READ_PATHS =
             PATHS.stream().filter(path -> !path.equals(TlsFiles.KEY)).toList();
 
+    /** The files to back up, as {@code NAME=PATH} words. NAME is the file's name in the backup. */
     private static final String BACKUP_ENTRIES = "daemon.json=" + DAEMON_JSON + " skep.conf=" + DROP_IN + " skep.env="
             + EnvironmentFile.EXPORTS + " skep-socket.conf="
             + TlsFiles.SOCKET + " ca.pem=" + TlsFiles.AUTHORITIES + " server.pem=" + TlsFiles.CERTIFICATE
@@ -157,7 +159,7 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     /** Returns the result of a command, or throws if the command failed. */
     public static CommandResult requireSuccess(CommandResult output) throws RemoteException {
         if (!output.isSuccess()) {
-            throw new RemoteException((output.stderr() + output.stdout()).strip(), false);
+            throw new RemoteException((output.stderr() + output.stdout()).strip(), /* retryable= */ false);
         }
         return output;
     }

@@ -36,7 +36,10 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         return EngineStatus.read(connection);
     }
 
-    /** Reads the status, these files and those of an {@link EngineDowntime} in one round trip. */
+    /**
+     * Prefetches the engine's status, the given files and the files that {@link EngineDowntime}
+     * needs, in one round trip.
+     */
     public ReadOnlyConnection prefetchStatus(String... paths) throws RemoteException, InterruptedException {
         return connection.prefetch(
                 List.of(EngineStatus.COMMAND),
@@ -61,14 +64,15 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     /**
-     * Fails with a retryable error if {@code daemon.json} was edited since it was read, which may have been during the refresh.
-     * Writing a file that is derived from that reading would undo the edit.
+     * Fails with a retryable error if someone has edited {@code daemon.json} since skep read it.
+     * The content in {@code read} may date from the refresh, and writing a file that is derived
+     * from it would undo the edit.
      */
     public void requireUnedited(EngineFiles read) throws RemoteException, InterruptedException {
         String current = EngineFiles.readText(connection, EngineFiles.DAEMON_JSON);
         if (!JsonValues.parseObject(current.isBlank() ? "{}" : current).equals(Optional.of(read.daemonJson()))) {
             throw new RemoteException(
-                    name + ": " + EngineFiles.DAEMON_JSON + " was edited while skep was about to change it", true);
+                    name + ": " + EngineFiles.DAEMON_JSON + " was edited while skep was about to change it", /* retryable= */ true);
         }
     }
 
@@ -99,8 +103,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     /**
-     * Makes the engine reload the files that were just written, and returns whether it did. A reload ignores a key that the file no
-     * longer has, so such a key has an empty value meanwhile.
+     * Makes the engine reload the files that were just written, and returns whether it did. On a
+     * reload, the engine keeps its old value for a key that is missing from the file. So each
+     * removed key is first written with an empty value, and deleted after the reload.
      */
     public boolean reload(EngineFiles after, EngineFiles before) throws RemoteException, InterruptedException {
         EngineFiles interim =

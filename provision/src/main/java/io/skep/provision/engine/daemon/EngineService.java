@@ -38,8 +38,9 @@ public final class EngineService {
             """);
 
     /**
-     * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
-     * do themselves, and resets systemd's start limit, which a bad configuration exhausts.
+     * Starts or restarts the engine and waits until it responds. It also enables the engine at
+     * boot, because only Debian's packages do that themselves. And it resets systemd's start limit,
+     * which repeated failures with a bad configuration may have exhausted.
      */
     @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public static final Command RESTART =

@@ -134,7 +134,7 @@ public record EngineStatus(
             throw new RemoteException(
                     "cannot read the status of Docker Engine: "
                             + output.stderr().strip(),
-                    false);
+                    /* retryable= */ false);
         }
         return parse(output.stdout());
     }

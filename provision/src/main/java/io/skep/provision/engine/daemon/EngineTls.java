@@ -73,6 +73,8 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
      */
     public Entries observe(ReadContext context, RefreshTarget target, TlsFiles files, boolean verifiesClients) {
         TreeMap<String, Value> observed = new TreeMap<>();
+        // Report listen only if the port is open, and not through Docker Machine's drop-in.
+        // Otherwise the attribute is missing, so the plan shows a difference.
         boolean listensThroughSystemd =
                 network.listening() && files.machineDropIn().isEmpty();
         TlsFiles.parseSocketDropIn(files.socketDropIn())
@@ -87,6 +89,8 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
                 observed.put(attribute, tls.get(attribute));
             }
         }
+        // The host does not record rotation. Report the stored value, so that a new one is planned
+        // as a change.
         Value rotation = target.stored()
                 .flatMap(spec -> EngineSpec.of(spec).tls())
                 .map(stored -> stored.get(EngineSpec.ROTATION))
@@ -122,11 +126,11 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
                 && server.status(authority, current.certificate(), context.now())
                         .equals(ServerCertificate.VALID);
         if (keepCertificate) {
-            return new TlsFiles(socket, "", authority.bundle(), current.certificate(), Optional.empty());
+            return new TlsFiles(socket, /* machineDropIn= */ "", authority.bundle(), current.certificate(), Optional.empty());
         }
         IssuedCertificate issued = server.issue(context, hostName);
         return new TlsFiles(
-                socket, "", authority.bundle(), Pem.encode(issued.certificate()), Optional.of(issued.keyPem()));
+                socket, /* machineDropIn= */ "", authority.bundle(), Pem.encode(issued.certificate()), Optional.of(issued.keyPem()));
     }
 
     /** Fails if the engine could not listen on the configured address on this host. */

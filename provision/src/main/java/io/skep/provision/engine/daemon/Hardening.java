@@ -48,9 +48,9 @@ public final class Hardening {
     }
 
     /**
-     * Returns the hardened settings that are compatible with the given options. An engine that may not write firewall
-     * rules does not start with {@code icc = false}, and its published ports are unreachable without the userland
-     * proxy.
+     * Returns the hardened settings that are compatible with the given options. If {@code iptables} or {@code ip6tables}
+     * is off, two settings are left out. Such an engine does not start with {@code icc = false}, and its published ports
+     * are unreachable without the userland proxy.
      */
     private static Entries compatibleSettings(EngineSpec.KnownOptions options) {
         boolean managesFirewall =

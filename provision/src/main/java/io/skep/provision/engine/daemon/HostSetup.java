@@ -87,8 +87,11 @@ public record HostSetup(Map<String, List<String>> lines) {
     /** Returns the flags that the engine will start with once {@code files} are in place. */
     public List<Flag> flags(EngineFiles files) {
         Map<String, ConfigLine> variables = new TreeMap<>();
+        // Find the unit's command line and its Environment variables. Without a unit, the command
+        // line consists of the variables that the distributions' packages use.
         ConfigLine execStart = new ConfigLine("$DOCKER_OPTS $OPTIONS", "");
         for (ConfigLine line : logicalLines("unit")) {
+            // Skip the drop-ins that the change rewrites or removes.
             boolean replaced = line.file().equals(EngineFiles.DROP_IN)
                     || (line.file().equals(TlsFiles.MACHINE_DROP_IN)
                             && files.tls().machineDropIn().isEmpty());
@@ -105,6 +108,7 @@ public record HostSetup(Map<String, List<String>> lines) {
                         });
             }
         }
+        // Add the variables from environment files, which override those of the unit.
         for (ConfigLine line : logicalLines("variable")) {
             Matcher assignment = ASSIGNMENT.matcher(line.text());
             if (assignment.matches()) {
@@ -115,6 +119,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         }
         // Flags before dockerd's name belong to a wrapper, such as sh -c.
         ConfigLine command = new ConfigLine(execStart.text().replaceFirst("^.*?dockerd\\b", ""), execStart.file());
+        // Collect the flags from the command line and from each variable that it mentions.
         Stream<ConfigLine> expanded = VARIABLE.matcher(command.text())
                 .results()
                 .flatMap(variable -> Optional.ofNullable(variables.get(variable.group(1))).stream());
@@ -125,7 +130,10 @@ public record HostSetup(Map<String, List<String>> lines) {
                 .toList();
     }
 
-    /** Returns the files under {@code /etc} that add to the engine's unit, except the one that only keeps forwarding on. */
+    /**
+     * Returns the files under {@code /etc} that add to the engine's unit, except skep's drop-in for
+     * {@link Forwarding}.
+     */
     public List<String> customFiles() {
         return Stream.concat(logicalLines("unit").stream(), logicalLines("variable").stream())
                 .filter(line -> !line.text().isEmpty() && line.file().startsWith("/etc/"))
@@ -168,6 +176,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         for (String raw : linesOf(kind)) {
             String text = raw.strip();
             Matcher header = HEADER.matcher(text);
+            // A line "# PATH" at the start or after a blank line begins the next file.
             if (header.matches() && previous.isEmpty()) {
                 file = header.group(1);
             } else if (!text.startsWith("#") && !text.startsWith(";")) {

@@ -57,6 +57,7 @@ public final class RootlessService {
             own="runuser -u $user -- env XDG_RUNTIME_DIR=/run/user/$uid"
             """;
 
+    /** {@link #USER_VARIABLES} for the user that {@link Rootless#MARKER_FILE} names. */
     private static final String MARKER_USER_VARIABLES = "user=$(cat " + Rootless.MARKER_FILE + ")\n" + USER_VARIABLES;
 
     /**

@@ -33,8 +33,9 @@ public record ServiceControl(
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * Reloads the engine with SIGHUP. Not every {@code date} supports fractions of a second, so it first sleeps for a
-     * second to exclude earlier events.
+     * Reloads the engine with SIGHUP and waits for its reload event. Not every {@code date} prints
+     * fractions of a second, so the script first sleeps for a second. Otherwise it could mistake an
+     * earlier event for the new one.
      */
     private static final Command RELOAD = Command.mutating("sh", "-c", TimeLimits.scaleScript("""
             sleep 1

@@ -29,6 +29,8 @@ public final class SwarmStateFiles {
         String directory = files.daemonJson().path("data-root").asString("/var/lib/docker") + "/swarm";
         List<String> damaged = new ArrayList<>();
         for (String name : List.of(START_SETTINGS, KNOWN_MANAGERS)) {
+            // A file is damaged if it is not valid JSON. Wrapping it in an object lets any JSON
+            // value parse.
             host.connection()
                     .download(directory + "/" + name)
                     .map(content -> new String(content, StandardCharsets.UTF_8))

@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * Installs one family of engine packages on one family of operating systems. An installer only builds commands and
- * parses their output; steps run the commands. Implementations must be thread-safe. What only some
- * sources can do is in the nested interfaces.
+ * parses their output; steps run the commands. Implementations must be thread-safe. The nested
+ * interfaces add the capabilities that only some installers have.
  */
 public interface EngineInstaller {
 
@@ -103,22 +103,32 @@ public interface EngineInstaller {
     /** Can take its downloads from skep's package cache. */
     interface Cacheable extends Downloadable {
         /**
-         * Returns a read-only command that lists what {@link #download} would fetch from a server. If there is anything,
-         * it prints {@code directory PATH/} for the package manager's downloads, {@code package FILE SIZE SHA256} for each
-         * package as the signed index describes it, and {@code mirror BYTES MILLISECONDS} for a sample from the server.
+         * Returns a read-only command that lists what {@link #download} would fetch from a server.
+         * It prints nothing if there is nothing to fetch. Otherwise it prints three kinds of lines.
+         *
+         * <p>{@code directory PATH/} is where the package manager keeps its downloads.
+         * {@code package FILE SIZE SHA256} describes one package, according to the signed index.
+         * {@code mirror BYTES MILLISECONDS} is the size and duration of a sample download from the
+         * server.
          */
         Command listDownloads(Optional<String> version, String listing);
     }
 
     /** Has packages for rootless mode. */
     interface WithRootlessExtras extends EngineInstaller {
-        /** Returns a long-running command that installs them. It must run after {@link #prepare}. */
+        /**
+         * Returns a long-running command that installs those packages. It must run after
+         * {@link #prepare}.
+         */
         Command installRootlessExtras();
     }
 
     /** Has a package of the buildx plugin. */
     interface WithBuildx extends EngineInstaller {
-        /** Returns a long-running command that installs it from the engine's repositories, and leaves the engine as it is. */
+        /**
+         * Returns a long-running command that installs the plugin from the engine's repositories,
+         * without changing the engine.
+         */
         Command installBuildx();
     }
 
@@ -129,7 +139,7 @@ public interface EngineInstaller {
         Command upgradeSystem(HostFacts facts);
     }
 
-    /** Knows which files it installed. */
+    /** Can uninstall the engine, because it knows which files it installed. */
     interface Removable extends EngineInstaller {
         /**
          * Returns a long-running command that removes the engine and its package source, but never its data. It must run

@@ -47,7 +47,9 @@ import java.util.concurrent.Callable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The preflight check of one engine.
+ * The preflight check of one engine, which {@link EnginePreflight} runs before an apply's first step. It predicts the
+ * engine's files after the change, and reports what would make that change fail. It is not read-only: it may download
+ * the packages of an upgrade, start a test container, and record the host's original settings.
  *
  * @param spec the desired state, which may still contain unknown values
  * @param steps the engine's steps in the plan
@@ -78,6 +80,7 @@ record EngineCheck(
          * be lost.
          */
         IDENTICAL_HOST,
+        /** No host: it does not exist yet, is down, or will be replaced by a different one. */
         NO_HOST
     }
 
@@ -135,8 +138,12 @@ record EngineCheck(
                 .toList();
     }
 
+    /**
+     * Checks the change against the host that the steps will run on, and adds to {@code problems}.
+     */
     private void check(EngineHost host, Entries known, EngineSpec desired, List<Problem> problems)
             throws RemoteException, InterruptedException {
+        // Predict the engine's files after the change.
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
         EngineFiles before = snapshot.files();
@@ -156,6 +163,7 @@ record EngineCheck(
             String version = installs ? desired.version().known().orElse("") : status.binaryVersion();
             change.swarmProblem(version).ifPresent(problems::add);
         }
+        // Without an installed dockerd, only the spec and the package source can be checked.
         if (!status.installed()) {
             InstallEngine.checkNoSnap(host, status);
             problems.addAll(unknownOptions(host.name(), desired));
@@ -174,6 +182,7 @@ record EngineCheck(
         if (!restarts && after.equals(before)) {
             return;
         }
+        // Check that the engine will accept the new files and can start.
         problems.addAll(change.flagConflicts());
         if (restarts && !installs) {
             change.maskedUnitProblem().ifPresent(problems::add);
@@ -191,6 +200,8 @@ record EngineCheck(
         if (!hasStep(ChangeEngineUser.class)) {
             StorageChange.check(host, change, installs);
         }
+        // The rest downloads packages, starts containers or writes to the host, so an error skips
+        // it.
         if (problems.stream().noneMatch(Problem::isError)) {
             if (installs) {
                 InstallEngine.prepareUpgrade(host, status, desired);
@@ -199,7 +210,9 @@ record EngineCheck(
             }
         }
         if (configure.isPresent() && problems.stream().noneMatch(Problem::isError)) {
-            // Once the engine's first step has begun, the state counts the new settings as skep's, written or not.
+            // Record the host's original values now. Once the engine's first step has begun, the
+            // state counts the new settings as managed by skep, even if the apply is interrupted
+            // before it writes them.
             OriginalSettings.record(
                     host,
                     snapshot.reader(),
@@ -208,7 +221,11 @@ record EngineCheck(
         }
     }
 
-    /** An interrupted upgrade may have left a dockerd that rejects everything, which must not prevent its rollback. */
+    /**
+     * Returns whether the engine is broken and the plan may roll it back. An interrupted upgrade
+     * can leave a dockerd that rejects every {@code daemon.json}. Validating with that dockerd
+     * would fail the preflight check, and so block the rollback that repairs it.
+     */
     private boolean awaitsRollback(EngineStatus status, EngineSpec desired) {
         return desired.rollsBack()
                 && !status.isOperational()
@@ -239,7 +256,7 @@ record EngineCheck(
                 EnvironmentFile.of(host.connection()).render(desired),
                 managesTls
                         ? new TlsFiles(
-                                current.socketDropIn(), "", current.authorities(), current.certificate(), current.key())
+                                current.socketDropIn(), /* machineDropIn= */ "", current.authorities(), current.certificate(), current.key())
                         : current);
     }
 
@@ -339,6 +356,10 @@ record EngineCheck(
                         "Correct log_driver or log_opts, then run `skep apply`"));
     }
 
+    /**
+     * Fails if the desired version is neither installed nor offered by the package source. The
+     * package indexes are force-updated only if the version is not found at first.
+     */
     private static void checkVersionAvailable(EngineHost host, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
@@ -348,9 +369,9 @@ record EngineCheck(
         // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
-                && !AvailableVersions.query(host, installer.get(), facts, version, false)
+                && !AvailableVersions.query(host, installer.get(), facts, version, /* forceUpdate= */ false)
                         .isInstallable()) {
-            AvailableVersions.query(host, installer.get(), facts, version, true).checkAvailable(host.name());
+            AvailableVersions.query(host, installer.get(), facts, version, /* forceUpdate= */ true).checkAvailable(host.name());
         }
     }
 

@@ -53,9 +53,13 @@ public final class EnginePreflight {
             if (!engine.kind().equals(EngineType.KIND)) {
                 return;
             }
+            // Each of these two is null if the plan leaves that resource unchanged.
             Change host = changes.get(engine.host());
             Change node = changes.get(engine.node());
             boolean swarmMember = plan.desired().containsKey(engine.node());
+            // Even an unchanged engine is checked if its node is created or replaced, or changes
+            // along with its host. The engine must then be able to join the swarm, or to start
+            // again.
             boolean joinsOrReboots = swarmMember && node != null && (host != null || !(node instanceof Change.Update));
             List<Step> engineSteps = steps.getOrDefault(engine, List.of());
             if (joinsOrReboots || engineSteps.stream().anyMatch(EngineCheck::mayRestart)) {

@@ -48,7 +48,11 @@ public final class DataRootWarning implements PlanCheck {
                                 .anyMatch(difference -> difference.path().equals("data_root")));
     }
 
-    /** The version of a distribution's package is unknown here, unless the spec sets it. */
+    /**
+     * Returns whether an engine with this spec keeps its images in containerd's directory instead
+     * of its {@code data_root}. If the spec sets no version, Docker's packages and install scripts
+     * are assumed to install 29 or later, and a distribution's package is not.
+     */
     static boolean storesImagesElsewhere(Entries spec) {
         EngineSpec engine = EngineSpec.of(spec);
         if (!engine.dataRoot().isSet() || engine.isRootless() || engine.comesFrom(EngineSource.ARCHIVE)) {
@@ -62,6 +66,8 @@ public final class DataRootWarning implements PlanCheck {
                 .known()
                 .map(Topic.CONTAINERD_STORE::covers)
                 .orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
+        // An explicit containerd-snapshotter feature overrides the default for the version and
+        // driver.
         return engine.knownOptions()
                 .known()
                 .features()

@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns if nodes would reach a manager through their engine's proxy, which they do unless {@code no_proxy} covers the
- * manager's address. If the default {@code no_proxy} omits such an address, the warning shows the list to set. skep
- * does not extend the list itself, because every engine would then restart whenever a manager is lost. This rule only
- * warns and does not reorder steps.
+ * Warns if nodes would connect to a manager through their engine's HTTP proxy. They do so unless
+ * {@code no_proxy} covers the manager's address, and the default {@code no_proxy} covers only
+ * private networks. For a manager with a public address, the warning shows the list to set.
+ *
+ * <p>skep does not add the managers' addresses itself. The list would then change whenever a
+ * manager is lost, and each change restarts every engine.
  */
 public final class ManagerProxyWarning implements PlanCheck {
 

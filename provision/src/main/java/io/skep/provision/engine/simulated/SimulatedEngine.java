@@ -62,7 +62,9 @@ public final class SimulatedEngine {
     private Optional<SortedMap<String, String>> backup = Optional.empty();
     private String installedVersion = "";
     private String runningVersion = "";
+    /** The socket drop-in as it was when the sockets were last opened. */
     private String activeSocketConfig = "";
+    /** The keyword of the source that the engine was installed from. */
     private String origin = "";
 
     /**
@@ -187,6 +189,8 @@ public final class SimulatedEngine {
                 .filter(address ->
                         line.equals(HostNetwork.readCommand(address.port()).line()))
                 .isPresent()) {
+            // "listens" means that the port is open, and "handed" that the unit uses socket
+            // activation.
             return Optional.of(new CommandResult(0, isRunning() ? "listens\nhanded\n" : "handed\n", ""));
         } else if (line.contains(HostNetwork.COMMAND_MARKER)) {
             return Optional.of(new CommandResult(0, "handed\n", ""));
@@ -252,6 +256,8 @@ public final class SimulatedEngine {
                         installedVersion.isEmpty() ? files.getOrDefault(TlsFiles.SOCKET, "") : activeSocketConfig;
                 installedVersion = installed.version();
                 origin = installed.origin();
+                // A running engine keeps its version. A stopped one starts, unless daemon.json is
+                // invalid.
                 runningVersion = isRunning() ? runningVersion : daemonConfig().isPresent() ? installedVersion : "";
             });
             return response.output();

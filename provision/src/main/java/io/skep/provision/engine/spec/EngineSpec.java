@@ -24,9 +24,11 @@ import java.util.TreeMap;
  * Entries} instead.
  *
  * @param source where the engine comes from; if empty, an existing engine is accepted wherever it came from
+ * @param bundle the raw {@code bundle} block; {@link #bundled} reads its fields
  * @param variables the known values in {@code environment}
- * @param knownOptions those of the {@code options} that affect what skep does
- * @param running whether the engine runs, or must run
+ * @param knownOptions the entries of {@code options} that affect what skep itself does
+ * @param listener the fields of {@code tls} that say where the engine listens and under which names
+ * @param running in observed values, whether the engine runs; in a desired spec, always true
  * @param restartsFor the blocks of the host settings whose changes restart the engine or its host
  */
 public record EngineSpec(
@@ -69,10 +71,17 @@ public record EngineSpec(
      */
     public static final String RESTART_DUE = "restart_due";
 
-    /** Observed after an interrupted change of settings that only a restart can finish. It makes the plan show that restart. */
+    /**
+     * The attribute that is observed if an interrupted change can be finished only by a restart. It
+     * makes the plan show that restart.
+     */
     public static final String INTERRUPTED_CHANGE = "interrupted_change";
 
-    /** Observed if archives have changed since they were loaded, which is not drift. Holds their content IDs, by position in the observed preload. */
+    /**
+     * The attribute that is observed if local image archives have changed since the engine loaded
+     * them. That is a change of the desired state, not drift. The attribute holds the archives'
+     * content IDs, by their position in the observed {@code preload} list.
+     */
     public static final String CHANGED_ARCHIVES = "changed_archives";
 
     public static final String RESTARTS_FOR = "restarts_for";
@@ -117,9 +126,9 @@ public record EngineSpec(
             EngineSource.BUNDLE.keyword(),
             EngineSource.SCRIPT.keyword());
 
-    private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), true);
-    private static final Type UNORDERED_STRING_LIST = new Type.ListOf(new Type.Text(), false);
-    private static final Type STRING_MAP = new Type.MapOf(new Type.Text(), false);
+    private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), /* ordered= */ true);
+    private static final Type UNORDERED_STRING_LIST = new Type.ListOf(new Type.Text(), /* ordered= */ false);
+    private static final Type STRING_MAP = new Type.MapOf(new Type.Text(), /* shared= */ false);
 
     private static final Schema PROXY = Schema.of(
             optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
@@ -174,7 +183,7 @@ public record EngineSpec(
                     optional("storage_driver", new Type.Text(), "The storage driver, such as \"overlay2\"."),
                     optional("storage_opts", STRING_LIST, "Options of the storage driver, each \"name=value\"."),
                     optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
-                    optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
+                    optional("labels", new Type.MapOf(new Type.Text(), /* shared= */ true), "Labels of the engine."),
                     optional(
                             "registry_mirrors",
                             STRING_LIST,
@@ -188,7 +197,7 @@ public record EngineSpec(
                     optional("environment", STRING_MAP, "Environment variables of the engine."),
                     optional(
                             "options",
-                            new Type.MapOf(new Type.Anything(), false),
+                            new Type.MapOf(new Type.Anything(), /* shared= */ false),
                             "Any other daemon.json settings, under their own names."),
                     optional(
                             HARDENING,
@@ -206,13 +215,13 @@ public record EngineSpec(
                             ROOTLESS,
                             new Type.Text(),
                             "Run the engine in rootless mode as this user. Not possible in a swarm."))
-            .withBlock(EngineSource.REPOSITORY, false, false, EngineSource.REPOSITORY_SCHEMA)
-            .withBlock(EngineSource.ARCHIVE.keyword(), false, false, EngineSource.FILE_SCHEMA)
-            .withBlock(EngineSource.BUNDLE.keyword(), false, false, EngineSource.BUNDLE_SCHEMA)
-            .withBlock(EngineSource.SCRIPT.keyword(), false, false, EngineSource.FILE_SCHEMA)
-            .withBlock("proxy", false, false, PROXY)
-            .withBlock(PruneSpec.BLOCK, false, false, PruneSpec.SCHEMA)
-            .withBlock(TLS, false, false, TLS_SCHEMA);
+            .withBlock(EngineSource.REPOSITORY, /* required= */ false, /* repeated= */ false, EngineSource.REPOSITORY_SCHEMA)
+            .withBlock(EngineSource.ARCHIVE.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.FILE_SCHEMA)
+            .withBlock(EngineSource.BUNDLE.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.BUNDLE_SCHEMA)
+            .withBlock(EngineSource.SCRIPT.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.FILE_SCHEMA)
+            .withBlock("proxy", /* required= */ false, /* repeated= */ false, PROXY)
+            .withBlock(PruneSpec.BLOCK, /* required= */ false, /* repeated= */ false, PruneSpec.SCHEMA)
+            .withBlock(TLS, /* required= */ false, /* repeated= */ false, TLS_SCHEMA);
 
     private static final SpecReader<EngineSpec> READER = SpecReader.of(
             EngineSpec.class,
@@ -260,7 +269,14 @@ public record EngineSpec(
 
     public record Features(@Named("containerd-snapshotter") MaybeKnown<Boolean> containerdSnapshotter) {}
 
-    /** The {@code bundle} block. Planning adds the name of the bundle's engine, as one of two kinds, and its SHA-256. */
+    /**
+     * The {@code bundle} block. The user sets only {@code file}, and planning adds the rest from
+     * the bundle.
+     *
+     * @param archive the name of the bundle's engine, if that is an archive of static binaries
+     * @param packages the name of the bundle's engine, if that is a set of Debian packages
+     * @param sha256 the checksum of the bundle's engine
+     */
     public record BundleBlock(
             MaybeKnown<String> file, Optional<String> archive, Optional<String> packages, Optional<String> sha256) {
         private static final SpecReader<BundleBlock> READER = SpecReader.of(BundleBlock.class);
@@ -284,7 +300,10 @@ public record EngineSpec(
         return source.is(candidate);
     }
 
-    /** Returns whether an engine's version satisfies the spec, as any does if the spec names none. */
+    /**
+     * Returns whether a version satisfies the spec. If the spec sets no version, every version
+     * does.
+     */
     public boolean allowsVersion(String actual) {
         return version.known()
                 .map(constraint -> EngineVersion.matches(constraint, actual))
@@ -296,7 +315,7 @@ public record EngineSpec(
         return rootlessUser.isSet();
     }
 
-    /** Returns whether the spec has archives to load, or may turn out to. */
+    /** Returns whether {@code preload} lists an archive, or has parts that are still unknown. */
     public boolean mayPreload() {
         return !preload.known().isEmpty() || !preload.isComplete();
     }
@@ -318,6 +337,8 @@ public record EngineSpec(
             if (NON_SETTING_ATTRIBUTES.contains(name)) {
                 return;
             }
+            // Of a map or block, take the keys that are gone. Take any other value whole, if it is
+            // gone.
             Value remaining = value instanceof Entries inner
                     ? without(inner, Values.entriesOf(after, name))
                     : after.get(name) instanceof Nothing ? value : Value.NOTHING;
@@ -341,6 +362,10 @@ public record EngineSpec(
         return new Entries(remaining);
     }
 
+    /**
+     * Returns {@code override}, or {@code profile} if the override is unset. Two maps are merged by
+     * key.
+     */
     public static Value merge(Value profile, Value override) {
         if (override instanceof Nothing) {
             return profile;

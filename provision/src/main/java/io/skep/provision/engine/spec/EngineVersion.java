@@ -47,14 +47,18 @@ public final class EngineVersion {
                 : version.equals(constraint) || upstream.equals(constraint) || hasVersionPrefix(upstream, constraint);
     }
 
-    /** Returns whether a version or a constraint starts with a number. */
+    /** Returns whether a version or a constraint has a number that can be compared. */
     public static boolean isKnown(String version) {
         return isOpenRange(version) || parseNumbers(commonPrefix(version)).length > 0;
     }
 
     /**
-     * Returns whether a version is in a range that includes both ends. A constraint stands for the newest version that it
-     * allows, which is what skep installs. So does the upper end, which may be empty.
+     * Returns whether a version lies between {@code first} and {@code last}, inclusive.
+     *
+     * @param last the upper end. A prefix such as {@code 28} includes every 28.x, and an empty
+     *     string means no limit.
+     * @param version a version or a constraint. A constraint stands for the newest version that it
+     *     allows, because skep installs that one.
      */
     public static boolean isBetween(String first, String last, String version) {
         int[] numbers = newestOf(commonPrefix(version));
@@ -67,6 +71,9 @@ public final class EngineVersion {
         return OPEN_RANGE.matcher(constraint).matches();
     }
 
+    /**
+     * Returns the highest version with a prefix, by filling its missing parts with the largest int.
+     */
     private static int[] newestOf(String prefix) {
         int[] given = parseNumbers(prefix);
         return IntStream.range(0, 3)

@@ -13,7 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** An engine's {@code prune} block. The schema has no defaults, because they would override those of a profile. */
+/**
+ * An engine's {@code prune} block. Its defaults are on this record and not in the schema. Defaults
+ * in the schema would be filled into the host's block, where they would override the values of its
+ * profile.
+ */
 public record PruneSpec(
         @Default("168h") Duration unusedFor,
         List<String> keep,
@@ -31,7 +35,7 @@ public record PruneSpec(
                     "keep",
                     new Type.ListOf(
                             new Type.Form("[A-Za-z0-9._:/*-]+", "an image name, in which * stands for any text"),
-                            false),
+                            /* ordered= */ false),
                     "Images that always stay, such as \"tools/*\"."),
             Attribute.optional("schedule", new Type.Text(), "When to prune, in cron syntax. Default: \"@hourly\"."),
             Attribute.optional(

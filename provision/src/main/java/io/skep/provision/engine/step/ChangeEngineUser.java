@@ -117,7 +117,11 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
         }
     }
 
-    /** Fails if the engine has containers or volumes that the spec's user would not see. The swarm's tasks do not count. */
+    /**
+     * Fails if a change of user would hide containers or volumes, which belong to the current
+     * user's engine. The swarm's tasks do not count. Does nothing if the user stays the same or the
+     * engine does not respond.
+     */
     public static void checkNothingHidden(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         if (status.daemon().isEmpty()
@@ -159,14 +163,14 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
                 instanceof EngineInstaller.WithRootlessExtras installer)) {
             return;
         }
-        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.prepare(facts, true));
+        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.prepare(facts, /* forceUpdate= */ true));
         CommandResult result = InstallEngine.runDetached(host, "rootless", installer.installRootlessExtras());
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": the packages for rootless mode could not be installed: "
                             + InstallEngine.summarizeErrors(
                                     (indexUpdate.isSuccess() ? "" : indexUpdate.stdout()) + result.stdout()),
-                    false);
+                    /* retryable= */ false);
         }
     }
 }

@@ -48,7 +48,7 @@ public record CheckContainerStart(Address address) implements StepOnHost, Step.H
      * @param event what happened to the host, as a clause for messages
      */
     static void verify(EngineHost host, String event) throws RemoteException, InterruptedException {
-        awaitBoot(host, event, true);
+        awaitBoot(host, event, /* hasEngine= */ true);
         Optional<String> failure = ContainerCheck.findFailure(host, List.of());
         if (failure.isPresent()) {
             throw new UserError(
@@ -57,6 +57,12 @@ public record CheckContainerStart(Address address) implements StepOnHost, Step.H
         }
     }
 
+    /**
+     * Waits until a rebooted host is back.
+     *
+     * @param event what happened to the host, as a clause for messages
+     * @param hasEngine whether to wait for the host's engine too
+     */
     static void awaitBoot(EngineHost host, String event, boolean hasEngine)
             throws RemoteException, InterruptedException {
         Backoff backoff = host.context().backoff(TIMEOUT, POLL_INTERVAL);
@@ -68,7 +74,7 @@ public record CheckContainerStart(Address address) implements StepOnHost, Step.H
                                 host.name() + " is still unavailable "
                                         + TimeLimits.scale(TIMEOUT).toMinutes() + " minutes after " + event + " "
                                         + TimeLimits.HINT + ": " + reason.get(),
-                                false)
+                                /* retryable= */ false)
                         .advising(NextStep.manual("Check the console of " + host.name() + "."));
             }
         }

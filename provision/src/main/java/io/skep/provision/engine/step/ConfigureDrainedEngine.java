@@ -48,6 +48,8 @@ public record ConfigureDrainedEngine(
         } catch (UserError e) {
             EngineHost host = EngineHost.of(context, address);
             EngineStatus status = host.readStatus();
+            // Treat the failure as a completed rollback only if the engine works and no change is
+            // half done.
             if (!status.isOperational()
                     || status.changePending()
                     || ContainerCheck.findFailure(host, List.of()).isPresent()) {

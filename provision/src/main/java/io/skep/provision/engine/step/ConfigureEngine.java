@@ -45,7 +45,7 @@ public record ConfigureEngine(
 
     /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries removedSettings) {
-        this(address, spec, removedSettings, false);
+        this(address, spec, removedSettings, /* renewCertificate= */ false);
     }
 
     public ConfigureEngine withSpec(Entries other) {
@@ -67,8 +67,9 @@ public record ConfigureEngine(
         try {
             return configure(context);
         } catch (UserError e) {
-            // Settings that were meant for a new version fail after its rollback, and must not hide the reason for
-            // that.
+            // An earlier step may have rolled back a failed upgrade. Settings that were meant for
+            // the new version then fail on the old one. Report the upgrade's failure first, because
+            // it is the cause.
             String rollback =
                     EngineOutputs.of(context.outputs(address)).rollbackReason().orElse("");
             throw rollback.isEmpty()
@@ -97,7 +98,8 @@ public record ConfigureEngine(
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         HostFacts facts = host.facts();
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
-        // After an interrupted change the key on the host may not match the certificate, so both are renewed.
+        // Compute the new files. After an interrupted change the key on the host may not match the certificate,
+        // so both are renewed.
         boolean awaitsRestart = before.awaitRestart(host.connection(), status);
         EngineFiles after = OriginalSettings.giveBack(
                 host,
@@ -112,7 +114,8 @@ public record ConfigureEngine(
                 && host.checkRunning(status, desired).isEmpty()) {
             return host.outputs(desired, status);
         }
-        // Only a node has swarm files. A new engine may simply not have been started yet.
+        // If the engine does not respond, damaged swarm files may be the reason. Only a swarm node
+        // has those files. Any other engine may simply not have been started yet.
         if (status.daemon().isEmpty()
                 && TopologyFacts.SwarmNode.of(context.outputs(address.node()))
                         .role()
@@ -122,8 +125,10 @@ public record ConfigureEngine(
         }
 
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
-        StorageChange.check(host, change, false);
+        StorageChange.check(host, change, /* upgrades= */ false);
         checkPreconditions(change, awaitsRestart);
+        // The files are already right, but the engine is not running as they describe, so restart
+        // it.
         if (unchanged) {
             Optional<String> problem = downtime.restartAndVerify(desired, tls.isPresent());
             if (problem.isPresent()) {
@@ -151,6 +156,10 @@ public record ConfigureEngine(
         }
     }
 
+    /**
+     * Writes and validates the new files, and then reloads or restarts the engine. Restores the
+     * previous files if the engine rejects the new ones or does not come up.
+     */
     private static void apply(
             EngineHost host, EngineDowntime downtime, SettingsChange change, EngineSpec desired, boolean awaitsRestart)
             throws RemoteException, InterruptedException {
@@ -172,7 +181,7 @@ public record ConfigureEngine(
             boolean reopenSockets = awaitsRestart || after.tls().needsSocketReopen(before.tls());
             Optional<String> problem = downtime.restartAndVerify(desired, reopenSockets);
             if (problem.isPresent()) {
-                throw downtime.rollBack(problem.get(), true, reopenSockets);
+                throw downtime.rollBack(problem.get(), /* restart= */ true, reopenSockets);
             }
         }
         Forwarding.keepAndFinishChange(host);
@@ -207,7 +216,7 @@ public record ConfigureEngine(
             throws RemoteException, InterruptedException {
         if (awaitsRestart || !status.isOperational()) {
             downtime.begin();
-            return downtime.rollBack(reason.strip(), true, awaitsRestart);
+            return downtime.rollBack(reason.strip(), /* restart= */ true, awaitsRestart);
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
         return new UserError(

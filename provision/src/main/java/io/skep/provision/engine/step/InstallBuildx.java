@@ -14,17 +14,26 @@ import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
 
 /**
- * Gives a host that builds an image BuildKit, from the source of its engine. A failure is only a warning, because the
- * legacy builder can build many Dockerfiles, and the build refuses the others.
+ * Installs the buildx plugin on a host before it builds an image, so that the build can use
+ * BuildKit. The plugin comes from the same package source as the host's engine. A failure is only a
+ * warning: the legacy builder can build many Dockerfiles, and the build itself refuses one that
+ * needs BuildKit.
  *
  * @param address the image that is built
+ * @param host the host that builds it
  */
 public record InstallBuildx(Address address, Address host) implements Step.Harmless {
-    /** Until 20.10 the command has a BuildKit client of its own. Later ones need the buildx plugin. */
+    /**
+     * Succeeds if {@code docker build} can use BuildKit. Up to 20.10, the CLI has its own BuildKit
+     * client. Later versions need the buildx plugin.
+     */
     static final Command HAS_BUILDKIT =
             Command.readOnly("sh", "-c", "DOCKER_BUILDKIT=1 docker build --help 2>&1 | grep -q -e --secret");
 
-    /** Returns the steps before a build on a host. There are none if its engine is not to come from a repository. */
+    /**
+     * Returns the steps to run before a host builds an image. There are none if the engine's source
+     * has no package repository that could provide buildx.
+     */
     public static List<Step> before(Address image, Address host, Entries engine) {
         return switch (EngineSpec.of(engine).sourceOrDefault()) {
             case DISTRIBUTION, DOCKER, SCRIPT -> List.of(new InstallBuildx(image, host));
@@ -49,7 +58,8 @@ public record InstallBuildx(Address address, Address host) implements Step.Harml
             return Entries.NONE;
         }
         String reason = "its engine is not from a package source that skep knows";
-        // The installed engine decides, because a build precedes a change of its builder's source.
+        // Use the source of the installed engine, not the configured one. If the plan changes the
+        // engine's source, the build runs before that change.
         for (EngineInstaller installer : EngineSources.candidates(builder.facts(), EngineSpec.NONE)) {
             if (installer instanceof EngineInstaller.WithBuildx source
                     && builder.connection().query(installer.checkOrigin()).isSuccess()) {

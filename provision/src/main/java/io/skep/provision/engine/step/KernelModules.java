@@ -18,7 +18,10 @@ import java.util.Set;
 final class KernelModules {
     private static final Set<String> SYSTEMS = Set.of("rhel", "centos", "rocky", "almalinux", "ol");
 
-    /** Names the running kernel's release, because the newest package would help only after a reboot. */
+    /**
+     * Installs the modules unless they are present. It requests the package for the running kernel,
+     * because the newest package would help only after a reboot.
+     */
     static final String SCRIPT = """
             present() { [ -d /sys/module/xt_addrtype ] || modprobe -nq xt_addrtype; }
             present && exit 0
@@ -27,7 +30,10 @@ final class KernelModules {
 
     private KernelModules() {}
 
-    /** Does nothing on other systems, or if the engine is configured not to use iptables. */
+    /**
+     * Installs the modules if they are missing. Does nothing on systems other than RHEL 10 or later
+     * and its derivatives, or if the engine is configured not to use iptables.
+     */
     static void ensure(EngineHost host, HostFacts facts, EngineSpec spec) throws RemoteException, InterruptedException {
         boolean usesIptables = spec.knownOptions().require().iptables().mayBe(true)
                 && !spec.knownOptions()

@@ -63,10 +63,11 @@ public record PatchSystem(
             EngineHost host, EngineStatus status, EngineSpec desired, String level, EngineDowntime downtime)
             throws RemoteException, InterruptedException {
         ApplyContext context = host.context();
-        if (newEngine
-                && status.daemon()
-                        .filter(engine -> engine.swarmState().equals("inactive"))
-                        .isEmpty()) {
+        // An engine that does not respond may be in a swarm too.
+        boolean mayBeInSwarm = status.daemon()
+                .filter(engine -> engine.swarmState().equals("inactive"))
+                .isEmpty();
+        if (newEngine && mayBeInSwarm) {
             context.progress("warning: " + host.name()
                     + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
             return Entries.NONE;
@@ -100,7 +101,7 @@ public record PatchSystem(
             throw new RemoteException(
                     host.name() + ": failed to upgrade the system packages: "
                             + InstallEngine.summarizeErrors(result.stdout()),
-                    false);
+                    /* retryable= */ false);
         }
     }
 }

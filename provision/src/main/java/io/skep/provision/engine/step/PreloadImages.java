@@ -77,6 +77,11 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 cause);
     }
 
+    /**
+     * Uploads and loads one archive, unless the engine already has its images.
+     *
+     * @param overridden the archive's tags that another archive overrides
+     */
     private static void load(EngineHost host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
@@ -105,13 +110,13 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 host.connection().runDetached(host.context().stepId() + "-" + archive.contentId(), command, _ -> {});
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
+                    host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), /* retryable= */ false);
         }
         if (!PresentImages.read(host.connection(), status).containsAll(host.connection(), file, overridden)) {
             throw new RemoteException(
                     host.name() + ": the engine loaded " + file.displayName()
                             + ", but some of its images are still missing",
-                    false);
+                    /* retryable= */ false);
         }
     }
 
@@ -123,8 +128,13 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
     }
 
     /**
-     * The containerd store tags an image before it unpacks it, and since Engine 27 reports a failure to unpack as ordinary
-     * output. Each tag then goes back to its earlier image or is removed, so that the archive does not pass for loaded.
+     * Returns a command like {@link #loadCommand} for an engine that uses the containerd image
+     * store.
+     *
+     * <p>That store tags an image before it unpacks it, so a failed unpack leaves a tag on an
+     * unusable image. Since Engine 27, {@code docker load} reports this failure only in its output,
+     * so the command searches the output. After a failure, it points each tag back to its earlier
+     * image, or removes the tag. Otherwise the archive would appear to be loaded.
      */
     private static Command loadAndUnpackCommand(String path, ImageArchive archive, PresentImages before) {
         String undo = archive.images().stream()

@@ -21,10 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The engine that a host ran before another version was installed. Used to verify the change and to roll it back.
+ * The engine that a host ran before another version was installed. {@link InstallEngine} uses it to
+ * verify the new version and to roll it back.
  *
  * @param version the previous version; empty if no engine was working
- * @param wasInSwarm whether the engine was in a swarm
+ * @param wasInSwarm whether the previous engine was in a swarm
  */
 record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
 

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Restarts an engine or reboots its host, if a changed host setting has asked for it. A setting asks with a marker on a memory
- * file system, so the request outlasts skep but not a reboot.
+ * Restarts an engine or reboots its host, if a changed host setting requires it. The setting's step
+ * requests this by creating a marker file under {@link #MARKERS}. That directory is in memory, so
+ * the request survives an interrupted apply, and a reboot clears it.
  *
- * @param address the engine, or the setting if no step of the engine follows it
- * @param engine the engine's spec; empty in a setting's step
- * @param newEngine whether the engine is not in the state yet, so that the plan has not drained its node
+ * @param address the resource that this step belongs to. That is the engine, or the setting itself
+ *     if no step of the engine follows the setting.
+ * @param engine the engine's spec; empty if this step belongs to a setting
+ * @param newEngine whether the engine is not in the state yet. If so, the plan has not drained its
+ *     node.
  */
 public record RestartForSettings(Address address, Address host, Entries engine, boolean newEngine) implements Step {
 

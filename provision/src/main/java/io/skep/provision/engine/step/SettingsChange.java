@@ -21,7 +21,11 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
 
     private static final String LIVE_RESTORE = "live-restore";
 
-    /** Returns whether the running engine can apply the change with a reload instead of a restart, apart from any interrupted one. */
+    /**
+     * Returns whether the running engine can apply this change with a reload instead of a restart.
+     * An earlier, interrupted change may still require a restart; {@link EngineFiles#awaitRestart}
+     * checks that.
+     */
     public boolean isReloadable() {
         Set<String> keys = DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson());
         keys.removeIf(this::isAlreadyInEffect);
@@ -46,6 +50,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 status.daemon()
                         .filter(running -> running.storageDriver().equals(value.asString("")))
                         .isPresent();
+            // Adding an empty list or object changes nothing.
             default -> !before.daemonJson().has(key) && value.isContainer() && value.isEmpty();
         };
     }
@@ -95,6 +100,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
     /** Returns the value of a key such as {@code features.cdi}, whether a flag or the file sets it. */
     private String setting(String key) {
         for (HostSetup.Flag flag : flags().toList()) {
+            // The flag --feature has the value NAME=VALUE. A flag without a value means true.
             String[] assignment = (flag.key().equals("features")
                             ? "features." + flag.value()
                             : flag.key() + "=" + flag.value())

@@ -27,10 +27,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Removes skep's settings from an engine on a host that is not destroyed, and gives back the values that they
- * replaced. The engine restarts only for those that it cannot reload. Storage settings are kept, because the engine
- * would otherwise start without its containers, images and volumes. The packages stay installed, and their holds are
- * released.
+ * Removes skep's settings from an engine whose host is not destroyed, and restores the values that
+ * those settings replaced. The engine restarts only if it cannot reload a changed setting. Storage
+ * settings are kept, because the engine would otherwise start without its containers, images and
+ * volumes. The packages stay installed, and their holds are released.
  */
 public record UnconfigureEngine(Address address, Entries spec) implements StepOnHost {
 
@@ -63,8 +63,8 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
     private Entries removedSettings() {
         TreeMap<String, Value> removed = new TreeMap<>(spec.entries());
         removed.keySet().removeAll(STORAGE_ATTRIBUTES);
-        // Keep the features, because one of them selects the image store, and the remapping, which selects the
-        // directory.
+        // Two options also affect storage, so they stay on the host: one of the features selects
+        // the image store, and userns-remap selects the directory under the data root.
         removed.put(
                 EngineSpec.OPTIONS,
                 EngineSpec.of(spec)
@@ -89,7 +89,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         EngineFiles before = host.readFiles();
         Entries removed = removedSettings();
         EngineFiles after = OriginalSettings.giveBack(
-                host, reader, host.desiredFiles(before, Entries.NONE, removed, false), Entries.NONE, removed);
+                host, reader, host.desiredFiles(before, Entries.NONE, removed, /* renewCertificate= */ false), Entries.NONE, removed);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }
@@ -118,6 +118,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
             return downtime.restartAndVerify(EngineSpec.NONE, after.tls().needsSocketReopen(before.tls()))
                     .map(problem -> "the engine is not running correctly without skep's settings: " + problem);
         }
+        // A stopped engine reads the new files when it next starts.
         if (status.daemon().isEmpty() || (reloadable && host.reload(after, before))) {
             return Optional.empty();
         }

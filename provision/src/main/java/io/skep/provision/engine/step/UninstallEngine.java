@@ -30,6 +30,7 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
     @Override
     public List<Effect> effects(PlanContext context) {
         EngineSpec engine = EngineSpec.of(spec);
+        // skep cannot uninstall an engine from these sources, so the engine keeps running.
         boolean stays = engine.comesFrom(EngineSource.NONE) || engine.comesFrom(EngineSource.SCRIPT);
         return stays || !engine.running() ? List.of() : List.of(new Effect.StopsEngine(address.host()));
     }
@@ -54,7 +55,7 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
             throw new RemoteException(
                     host.name() + ": Docker Engine could not be uninstalled: "
                             + InstallEngine.summarizeErrors(result.stdout()),
-                    false);
+                    /* retryable= */ false);
         }
         context.progress("note: images and volumes remain in "
                 + engine.dataRoot()

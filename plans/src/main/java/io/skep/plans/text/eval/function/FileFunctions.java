@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Functions that read files and operate on their paths. {@link RootDirectory} defines how paths are resolved, and their
- * separator is always {@code /}.
+ * Functions that read files and operate on their paths. {@link RootDirectory} defines how paths are
+ * resolved. The path separator is always {@code /}.
  */
 final class FileFunctions {
 

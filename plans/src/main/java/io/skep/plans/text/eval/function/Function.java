@@ -87,23 +87,34 @@ public final class Function {
         return this;
     }
 
-    /** Marks the function as one that {@link #structural takes unknown elements}, and unknown arguments from a position on. */
+    /**
+     * Marks the function as one that handles unknown values itself. The elements of any argument
+     * may be unknown. From {@code position} on, an argument may also be unknown as a whole. A call
+     * that contains a secret is not treated as {@link #structural}.
+     */
     Function allowsUnknownFrom(int position) {
         firstUnknownAllowed = position;
         return structuralUnless(values -> values.stream().anyMatch(OpaqueValues::containsSecret));
     }
 
-    /** Marks the function as one that takes unknown elements, and returns {@link OpaqueValues#UNKNOWN} for what they decide. */
+    /**
+     * Marks the function as one whose arguments must be known, but may have unknown elements. Its
+     * implementation returns {@link OpaqueValues#UNKNOWN} for any result that depends on such an
+     * element.
+     */
     Function allowsUnknownElements() {
         return allowsUnknownFrom(Integer.MAX_VALUE);
     }
 
-    /** Returns the arguments that must be known, apart from their elements. */
+    /**
+     * Returns the leading arguments that must be known before the function can be called. Whether
+     * their elements must be known too is decided by {@link #looksDeep}.
+     */
     public List<Value> inspected(List<Value> arguments) {
         return arguments.subList(0, Math.min(firstUnknownAllowed, arguments.size()));
     }
 
-    /** Returns whether a value is unknown, but certain to be no list or set. */
+    /** Returns whether a value is unknown, but its type is known and is not a list or set. */
     static boolean isUnknownSingle(Value value) {
         return value instanceof Value.Later later
                 && later.outline().hasType()
@@ -115,7 +126,11 @@ public final class Function {
         return this;
     }
 
-    /** Returns a copy whose result goes through a further step, which also gets the arguments as they were passed. */
+    /**
+     * Returns a copy that post-processes its result.
+     *
+     * @param step receives the unconverted arguments and the result, and returns the new result
+     */
     Function followedBy(BiFunction<List<Value>, Value, Value> step) {
         Function copy = named(name).implementedBy(body);
         copy.parameters.addAll(parameters);
@@ -131,7 +146,10 @@ public final class Function {
         return name;
     }
 
-    /** Returns how it is called, such as {@code join(separator, lists...)}. Optional parameters are in brackets. */
+    /**
+     * Returns the signature, such as {@code join(separator, lists...)}. Optional parameters are in
+     * brackets.
+     */
     public String signature() {
         List<String> names = new ArrayList<>();
         for (FunctionParameter parameter : parameters) {
@@ -171,7 +189,7 @@ public final class Function {
         return finish.apply(arguments, body.result(new FunctionArguments(name, converted)));
     }
 
-    /** Returns whether the function takes null at a position, and so gives a result for it. */
+    /** Returns whether the function accepts null as the argument at an index. */
     public boolean acceptsNull(int index) {
         return (index < parameters.size() || variadicParameter != null)
                 && parameterAt(index).type() == ParameterType.NULLABLE;

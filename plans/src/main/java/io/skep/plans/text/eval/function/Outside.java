@@ -47,7 +47,10 @@ public interface Outside {
         return false;
     }
 
-    /** Returns where the file functions find a path that names no file on disk, or empty for an ordinary path. */
+    /**
+     * Maps a virtual path, such as one inside a module that ships with skep, to the place where the
+     * file is stored. Returns empty for an ordinary path.
+     */
     default Optional<Path> locate(String path) {
         return Optional.empty();
     }

@@ -73,7 +73,7 @@ record RootDirectory(Path path, Outside outside) {
         return decode(readBytes(pathText));
     }
 
-    /** Reads a file like {@link #readText}, but keeps the byte order mark of UTF-8. */
+    /** Reads a file like {@link #readText}, but keeps a UTF-8 byte order mark. */
     String readTextWithMark(String pathText) {
         byte[] bytes = readBytes(pathText);
         boolean hasUtf8Mark = UserFiles.hasByteOrderMark(bytes) && bytes[0] == (byte) 0xEF;

@@ -110,8 +110,10 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
     }
 
     /**
-     * Lists the versions of all extracted archives, starting with the requested one. Next is the one that was replaced
-     * last, which {@link #install} touches, so that a rollback does not select a broken build of the same version.
+     * Lists each extracted archive as {@code DIRECTORY VERSION}. The requested archive comes first,
+     * and the others follow from the most to the least recently active. ({@link #install} touches
+     * the directory that it deactivates.) A rollback therefore finds the engine that ran last, and
+     * not an older, broken build of the same version.
      */
     @Override
     public Command listVersions() {

@@ -87,8 +87,8 @@ record AptPackages(List<String> names, List<String> replaced) {
      * resolve dependencies otherwise, and are restored for packages that remain after a failed installation. The
      * services are unmasked because a removed package can leave them masked for its replacement.
      *
-     * <p>On a host without systemd, a temporary policy-rc.d stops the package from starting the engine. The engine
-     * would keep debconf's pipe open, and debconf would wait for it to exit.
+     * <p>On a host without systemd, a temporary policy-rc.d stops the package from starting the engine. Otherwise the
+     * installation would hang: the engine would keep debconf's pipe open, and debconf would wait for it to exit.
      *
      * @param packageSpecs package names, optionally with versions, such as {@code docker.io=20.10.24}
      */
@@ -155,12 +155,13 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /** Returns a command that releases the holds on these packages. */
     Command releaseHold() {
-        return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names), ""));
+        return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names), /* options= */ ""));
     }
 
     /**
-     * Returns a command that upgrades all packages except these, regardless of who installed them. Those that are not
-     * already held are held during the upgrade. Rootless extras of another version than the engine's are corrected.
+     * Returns a command that upgrades all of the system's packages except this set. Each installed
+     * package of the set that is not held yet is held for the duration of the upgrade, even if skep
+     * did not install it. The command also brings Docker's rootless extras to the engine's version.
      */
     Command upgradeOthers(HostFacts facts) {
         return AptScript.of(
@@ -206,7 +207,7 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /**
      * Returns a script fragment that runs {@code apt-mark} on the packages that are installed, because only those can
-     * be held. It runs once for all, because apt rebuilds its cache after every change.
+     * be held. It marks all of them in one call, because apt rebuilds its cache after every change.
      */
     private static String markScript(String verb, String packages, String options) {
         return """

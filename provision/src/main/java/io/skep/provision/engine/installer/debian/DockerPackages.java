@@ -74,8 +74,9 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
     }
 
     /**
-     * Installs exact versions: the CLI and any rootless extras match the engine. containerd gets its newest version even
-     * for an old engine, because its package also brings the fixes of runc.
+     * Installs exact versions: the CLI and any rootless extras match the engine. containerd always
+     * gets its newest version, even with an old engine, because its package also contains runc and
+     * so carries runc's fixes.
      */
     @Override
     public Command install(Optional<String> version, String listing) {

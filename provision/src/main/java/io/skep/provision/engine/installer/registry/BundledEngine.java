@@ -28,11 +28,13 @@ public final class BundledEngine {
 
     private BundledEngine() {}
 
-    /** Returns the file to install for the name of a bundle's engine. */
+    /**
+     * Returns the bundle's engine as a file to install, given the name of that part of the bundle.
+     */
     static InstallerFile enginePart(EngineSpec.BundleBlock bundle, String name) {
         return new InstallerFile(
                 LocalFile.partReference(bundle.file().known().orElse(""), name),
-                false,
+                /* isUrl= */ false,
                 bundle.sha256().orElse(""));
     }
 

@@ -39,8 +39,9 @@ public record RpmPackages(
     private static final String FIND_PACKAGE_MANAGER = "tool=$(command -v dnf || command -v yum) || exit 1\n";
 
     /**
-     * An image of Amazon Linux 2023 is locked to the repository of its own date, which never gets an update. A {@code
-     * releasever} that the host's administrator has set is respected.
+     * Makes dnf use the latest release of Amazon Linux 2023. By default, an image of that system is
+     * locked to the repository snapshot of its build date, which never gets updates. If the host's
+     * administrator has set a {@code releasever}, the script leaves it in effect.
      */
     private static final String UNLOCK_RELEASE = """
             if grep -qE '^VERSION_ID="?20[0-9]{2}' /etc/os-release; then
@@ -139,14 +140,21 @@ public record RpmPackages(
         return parseList(listing).getOrDefault(enginePackage, List.of());
     }
 
-    /** Docker's engine package pulls in the newest rootless extras, whatever its own version. */
+    /**
+     * Installs the engine. With Docker's packages, it then brings the rootless extras to the
+     * engine's version, because Docker's engine package always pulls in the newest extras.
+     */
     @Override
     public Command install(Optional<String> version, String listing) {
         Command engine = installEngine(version, listing);
         return isDockers() ? engine.and(PackageScript.of(FIND_PACKAGE_MANAGER + MATCH_ROOTLESS_EXTRAS)) : engine;
     }
 
-    /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
+    /**
+     * Installs the packages and locks their versions. If the requested version is still missing
+     * after {@code install}, runs {@code downgrade}, because {@code yum install} ignores an older
+     * version and still succeeds.
+     */
     private Command installEngine(Optional<String> version, String listing) {
         String quotedSpecs = quotedSpecs(version, listing);
         return PackageScript.of(findPackageManager() + """
@@ -163,7 +171,10 @@ public record RpmPackages(
             """.formatted(lockedPackages(), quotedSpecs));
     }
 
-    /** Leaves the version locks in place and only ignores them. dnf 5 has them built in, and the others use a plug-in. */
+    /**
+     * Downloads the packages, ignoring the version locks without removing them. The option for that
+     * differs: dnf 5 has version locks built in, whereas dnf 4 and yum use a plugin.
+     */
     @Override
     public Command download(Optional<String> version, String listing) {
         return PackageScript.of(findPackageManager() + """

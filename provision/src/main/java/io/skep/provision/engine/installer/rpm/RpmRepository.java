@@ -74,7 +74,8 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
     }
 
     private String sections(HostFacts facts, String key) {
-        // Docker builds for this architecture only on CentOS.
+        // Docker builds for ppc64le only on CentOS, so such a host uses the fallback repository
+        // alone.
         if (fallbackUrl.isEmpty() || facts.architecture().equals("ppc64le")) {
             return section("skep-docker", fallbackUrl.orElse(url), facts, key);
         }
