@@ -45,17 +45,18 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
                 "MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=\"" + boundary + "\"\n\n");
         for (String extraPart : extraParts) {
             // A byte order mark would hide the first line from cloud-init and from the kernel.
-            text.append(delimiter).append(mimePart("", extraPart.replaceFirst("^\uFEFF", "")));
+            text.append(delimiter).append(mimePart(/* extraHeaders= */ "", extraPart.replaceFirst("^\uFEFF", "")));
         }
         // skep's parts come last, because each cloud-config decides how it is merged with the earlier ones.
         text.append(delimiter).append(mimePart(MERGE_WITH_EARLIER, CLOUD_CONFIG + "\n" + extensibleConfig()));
-        text.append(delimiter).append(mimePart("", CLOUD_CONFIG + "\n" + fixedConfig()));
+        text.append(delimiter).append(mimePart(/* extraHeaders= */ "", CLOUD_CONFIG + "\n" + fixedConfig()));
         return text + "--" + boundary + "--\n";
     }
 
     /**
-     * Returns the settings that the user's cloud-config may override or, if they are lists, extend. Unless it is told
-     * otherwise, the RHEL family prefers the cloud's fully qualified name to the host name.
+     * Returns the settings that the user's cloud-config may override or, if they are lists, extend.
+     * They include {@code prefer_fqdn_over_hostname: false}, because the RHEL family would
+     * otherwise use the cloud's fully qualified name as the host name.
      */
     private String extensibleConfig() {
         String config = """
@@ -76,8 +77,9 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
                         scalar(user),
                         quoted(loginLine),
                         quoted(HostKeyReplacement.discardInheritedKey(hostKey)));
-        // Any other account may come with the image or get a password from the cloud. If that password has expired,
-        // sshd demands a new one even after a login with a key.
+        // A user other than "skep" may come with the image, or get a password from the cloud. If
+        // that password has expired, sshd demands a new one even after a login with a key. So clear
+        // the expiry for such a user.
         return user.equals("skep") ? config : config + """
                   - [sh, -c, 'if grep -q "^$0:[^:]*:0:" /etc/shadow; then chage -d "$(date +%%F)" "$0"; fi', %s]
                 chpasswd:
@@ -97,7 +99,8 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
                 %s
                   ed25519_public: %s
                 """.formatted(privateKey, quoted(hostKey.publicLine()));
-        // By default, cloud-init bars root's login with each key that the cloud knows, which may include skep's.
+        // By default, cloud-init blocks root logins with the SSH keys that the cloud supplies, and
+        // skep's key may be one of them.
         return user.equals("root") ? config + "disable_root: false\n" : config;
     }
 
@@ -126,8 +129,9 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
         // cloud-init detects its other formats, such as #include, in a part that is declared as a script.
         String type = text.matches("(?s)" + CLOUD_CONFIG + "(\\s.*)?") ? "cloud-config" : "x-shellscript";
         String headers = extraHeaders + "Content-Type: text/" + type + "; charset=\"utf-8\"\n";
-        // cloud-init corrupts other characters unless they are encoded. Encoding every part would waste a third of the
-        // size that clouds allow.
+        // cloud-init corrupts anything but plain ASCII unless the part is in base64. Only such
+        // parts are encoded, because base64 makes a part a third larger and clouds limit the size
+        // of user data.
         if (text.chars().allMatch(character -> isPrintableAscii(character) || character == '\n' || character == '\t')) {
             return headers + "\n" + text + "\n";
         }

@@ -145,9 +145,10 @@ public interface Driver {
     }
 
     /**
-     * Returns whether containers on a host can read the private SSH host key that the driver delivers, as they can read
-     * user data on most clouds. If so, skep uses that key for first contact only, and replaces it before it installs an
-     * engine. The driver keeps reporting the first key in its endpoints; the state holds the new one.
+     * Returns whether containers on a host can read the private SSH host key that the driver
+     * installs. On most clouds they can, because the key is in the user data. If so, skep uses that
+     * key for first contact only, and replaces it before it installs an engine. The driver keeps
+     * reporting the first key in its endpoints; the state holds the new one.
      */
     default boolean exposesHostKey() {
         return false;
@@ -231,8 +232,12 @@ public interface Driver {
     }
 
     /**
-     * Returns whether this driver implements a method itself. A method with two names has two defaults, each of which
-     * calls the other name only if it is implemented, so a driver and its caller may each use either.
+     * Returns whether the driver's class overrides a method of this interface.
+     *
+     * <p>Four methods were renamed, and external drivers may implement or call either name. So the
+     * default of each name, such as {@code ours}, delegates to the other name, {@code listHosts}.
+     * It does so only if the driver overrides that other name, because the two defaults would
+     * otherwise call each other forever.
      */
     private boolean overrides(String method, Class<?>... parameters) {
         try {

@@ -15,10 +15,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Checks a host's settings against the account, with reads only. Used once. */
+/**
+ * Checks during a plan, with read-only requests, that the account can create a host with these
+ * settings. An instance collects warnings, so it is run only once.
+ */
 final class DigitalOceanAccountCheck {
 
-    /** What else fails without a scope that a check needs. */
+    /**
+     * By token scope, the sentence that a warning adds if skep needs the scope for more than this
+     * check.
+     */
     private static final Map<String, String> OTHER_USES = Map.of(
             "image", " Creating a Droplet needs it too.",
             "vpc", " The setting vpc and the output network_id need it too.");
@@ -40,7 +46,10 @@ final class DigitalOceanAccountCheck {
                     .toList();
         }
 
-        /** Returns the disk of a size in GB, or the largest number if the API does not say. */
+        /**
+         * Returns the disk capacity of a Droplet size in GB, or {@code Integer.MAX_VALUE} if the
+         * API does not say.
+         */
         int disk() {
             return json.path("disk").asInt(Integer.MAX_VALUE);
         }
@@ -73,6 +82,10 @@ final class DigitalOceanAccountCheck {
         return new CloudAccount(description, warnings);
     }
 
+    /**
+     * Returns the account's description for the user. Fails if the account is locked, and warns if
+     * it is otherwise not active.
+     */
     private String checkAccount() throws RemoteException, InterruptedException {
         Optional<JsonNode> found =
                 ifAllowed("the account", "account", () -> client.get("/account").path("account"));
@@ -120,6 +133,7 @@ final class DigitalOceanAccountCheck {
         if (name.isEmpty()) {
             return;
         }
+        // The outer Optional is empty if the token may not read images, and the inner one if there is no such image.
         Optional<Optional<JsonNode>> response =
                 ifAllowed("image", "image", () -> client.find("/images/" + encode(name)));
         if (response.isEmpty()) {
@@ -149,6 +163,7 @@ final class DigitalOceanAccountCheck {
     private void checkVpc(Optional<String> region) throws RemoteException, InterruptedException {
         Optional<String> id = settings.vpc();
         if (id.isEmpty()) {
+            // The result is unused. The request only adds a warning if the token may not read VPCs.
             ifAllowed("the default VPC", "vpc", () -> client.get("/vpcs?per_page=1"));
             return;
         }

@@ -39,12 +39,13 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Provisions hosts as DigitalOcean Droplets. Creates tags and firewalls before the Droplet and deletes them after it,
- * so whatever an interrupted run leaves behind can be found by its tags.
+ * Provisions hosts as DigitalOcean Droplets. Creates tags and firewalls before the Droplet and
+ * deletes them after it, so whatever an interrupted run leaves behind can be found by its tags.
  *
- * <p>As {@link ExternalHosts}, it identifies a machine by the Droplet's numeric ID, which is {@code DropletID} in Docker
- * Machine's {@code config.json}. No setting is needed to locate it. The key pair is {@code SSHKeyID}, but only if {@code
- * SSHKeyFingerprint} is empty: otherwise the key is the user's own, and must stay.
+ * <p>Through {@link ExternalHosts}, the driver also controls Droplets that Docker Machine created.
+ * Their {@code id} is the numeric {@code DropletID} in Docker Machine's {@code config.json}, and no
+ * setting is needed to locate them. The key pair to delete is {@code SSHKeyID}. If {@code
+ * SSHKeyFingerprint} is set, that key is the user's own, and the caller must not pass it.
  */
 public final class DigitalOceanDriver extends CloudDriver implements PowerControl, ExternalHosts, DefaultSize {
 
@@ -61,7 +62,7 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
             HttpTransport transport,
             InstantSource clock,
             RetryPolicy.Sleeper sleeper) {
-        super("digitalocean", 10, Trait.FILTERS_SWARM_TRAFFIC, Trait.EXPOSES_HOST_KEY);
+        super("digitalocean", /* maxConcurrentCreates= */ 10, Trait.FILTERS_SWARM_TRAFFIC, Trait.EXPOSES_HOST_KEY);
         this.environment = Map.copyOf(environment);
         RequestBudget budget = new RequestBudget(
                 "DigitalOcean", DigitalOceanClient.REQUESTS_PER_MINUTE, Duration.ofMinutes(1), clock, sleeper);
@@ -114,6 +115,8 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
         requireToken(site);
         List<Tagged> hosts = new ArrayList<>();
         for (Droplet droplet : droplets(site).listAll()) {
+            // A listing has no settings, so infer public_address = false from the Droplet's
+            // addresses.
             Entries known = droplet.isRunning() && droplet.address("public").isEmpty()
                     ? CloudAccess.PRIVATE_ONLY
                     : Entries.NONE;
@@ -246,7 +249,10 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
         }
     }
 
-    /** An ID becomes part of a path, where anything but a number could address other resources. */
+    /**
+     * Returns the ID if it is a number, and throws otherwise. The ID becomes part of a URL path,
+     * where other text could address other resources.
+     */
     private static String numeric(String id) {
         if (!id.matches("[0-9]+")) {
             throw new UserError("\"" + id + "\" is not a DigitalOcean ID, which is a number.");
@@ -261,8 +267,8 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
         for (Droplet droplet : droplets(site).findByTag(hostTagName)) {
             droplets(site).delete(droplet.id());
         }
-        // The API paginates by page number, so a thread that reads a list while another deletes from it can miss
-        // entries.
+        // The lock keeps other threads from deleting while this one lists. The API paginates by page number, so a
+        // concurrent deletion could make a listing miss entries.
         synchronized (this) {
             firewalls.remove(hostTagName);
             for (String name : listTags(site)) {

@@ -55,7 +55,8 @@ record DropletFirewalls(DigitalOceanClient client) {
     private void createIfMissing(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
         client.findOrCreate(() -> find(tag), () -> {
             JsonNode created = client.post("/firewalls", desired).path("firewall");
-            // Until the firewall is listed, the next host or attempt would create it again.
+            // Wait until listings show the new firewall. Otherwise the next host, or a retry, would
+            // create it again.
             return client.awaitVisible(() -> find(tag)).orElse(created);
         });
     }
@@ -80,6 +81,10 @@ record DropletFirewalls(DigitalOceanClient client) {
         }
     }
 
+    /**
+     * Returns the inbound rules. An opening without sources admits the topology's own Droplets, by
+     * their tag.
+     */
     private static List<Map<String, Object>> inbound(Ownership owner, List<Opening> openings) {
         return openings.stream()
                 .map(opening -> rule(
@@ -94,7 +99,8 @@ record DropletFirewalls(DigitalOceanClient client) {
 
     private static Map<String, Object> rule(
             String protocol, String ports, String peerField, Map<String, Object> peers) {
-        // The API has at times refused "0" for all ports, and has always taken the range.
+        // Port "0" means all ports. The API has at times refused that form, but has always accepted
+        // the full range.
         String range = ports.equals("0") && !protocol.equals("icmp") ? "1-65535" : ports;
         return Map.of("protocol", protocol, "ports", range, peerField, peers);
     }

@@ -50,6 +50,7 @@ record DropletSettings(
             """;
 
     static final String SIZE = "size";
+    /** The size to assume if none is configured or has been chosen from DigitalOcean's catalog. */
     static final String USUAL_SIZE = "s-1vcpu-2gb";
     static final int MAX_USER_DATA_BYTES = 64 * 1024;
     static final int MAX_TAG_LENGTH = 255;
@@ -85,7 +86,10 @@ record DropletSettings(
                 Entries.NONE.with(SIZE, Values.text(USUAL_SIZE)).overlaidWith(settings));
     }
 
-    /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
+    /**
+     * Reads the settings without the schema's defaults. A setting whose value is not known yet
+     * stays empty, so that a check does not test the default in its place.
+     */
     static DropletSettings known(Entries settings) {
         return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
@@ -112,7 +116,7 @@ record DropletSettings(
         return problems;
     }
 
-    /** Port 0 is valid: DigitalOcean reads it as all ports. */
+    /** Accepts every protocol but SCTP. Port 0 is valid too: DigitalOcean reads it as all ports. */
     @Override
     public boolean accepts(CloudPorts ports) {
         return !ports.protocol().equals("sctp");

@@ -26,13 +26,20 @@ import java.util.stream.Stream;
 
 /** Finds, creates, starts, stops and deletes the Droplets of one account. */
 record Droplets(DigitalOceanClient client, DropletSettings settings) {
-    /** Removes the emailed root password and its expiry, for a Droplet without a registered key. */
+    /**
+     * Removes root's password and its expiry. DigitalOcean sets such a password, and emails it,
+     * when a Droplet is created without any of the account's SSH keys.
+     */
     private static final String CLEAR_ROOT_PASSWORD = """
             #!/bin/sh
             usermod -p '*' root && chage -d "$(date +%F)" -M -1 root
             """;
 
-    /** Ten hosts that are created at once poll 120 times a minute, which is half of the budget. */
+    /**
+     * How to wait for a Droplet to start, stop or disappear. At this interval, ten hosts that are
+     * created at once poll 120 times a minute, which is half of the requests that skep allows
+     * itself.
+     */
     private static final RetryPolicy OPERATION = RetryPolicy.ofAttempts(180, Duration.ofSeconds(5));
 
     private static final String LIMIT_MESSAGE = "droplet limit";
@@ -101,8 +108,14 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
     }
 
     /**
-     * Returns the host's Droplet, running, and creates it if there is none. If an earlier request whose response was lost
-     * turns out to have created one too, deletes the new one.
+     * Returns the host's running Droplet, and creates it if there is none.
+     *
+     * <p>An earlier request may have created a Droplet although its response was lost, and that
+     * Droplet may show up only after this method has created another. The older one is then kept,
+     * and the new one is deleted.
+     *
+     * @param authorizedKey the public key with which skep logs in
+     * @param registeredKey that key's identifier in the account, if skep has registered it there
      */
     Droplet ensure(HostTag tag, String authorizedKey, Optional<String> registeredKey)
             throws RemoteException, InterruptedException {
@@ -159,7 +172,7 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
             if (reason.contains("invalid key identifiers")
                     && registeredKey.filter(reason::contains).isPresent()) {
                 throw new RemoteException(
-                        "DigitalOcean does not know the SSH key that was just registered yet", true, e);
+                        "DigitalOcean does not know the SSH key that was just registered yet", /* retryable= */ true, e);
             }
             throw e;
         }
@@ -179,15 +192,18 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
         Droplet droplet;
         do {
             droplet = client.awaitVisible(() -> read(id))
-                    .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, true));
+                    .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, /* retryable= */ true));
             boolean off = droplet.status().equals("off");
-            if (on
+            boolean reachedDesiredState = on
                     ? droplet.isRunning()
                             && droplet.address(settings.publicAddress() ? "public" : "private")
                                     .isPresent()
-                    : off || droplet.status().equals("archive")) {
+                    : off || droplet.status().equals("archive");
+            if (reachedDesiredState) {
                 return droplet;
             }
+            // Send the action only once, when the Droplet is unlocked and has settled in the
+            // opposite state.
             if (!requested && !droplet.isLocked() && (on ? off : droplet.isRunning())) {
                 client.post("/droplets/" + id + "/actions", Map.of("type", action));
                 requested = true;
@@ -218,7 +234,10 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
                 "Droplet " + id + " is still being deleted. Run the command again to continue waiting");
     }
 
-    /** Returns false if another action, such as the Droplet's creation, must finish first. */
+    /**
+     * Requests the deletion, and returns whether DigitalOcean accepted it. DigitalOcean refuses
+     * while another action, such as the Droplet's creation, is still running.
+     */
     private boolean requestDeletion(String id) throws RemoteException, InterruptedException {
         try {
             client.delete("/droplets/" + id);

@@ -40,7 +40,12 @@ record HetznerCatalog(HetznerClient client) {
         return new CloudAccount("the Hetzner Cloud project of HCLOUD_TOKEN", warnings);
     }
 
-    /** Returns whether the network has a default route. */
+    /**
+     * Fails unless the network exists and has a subnet in the network zone. An empty {@code zone}
+     * is not known yet, and is not checked.
+     *
+     * @return whether the network has a default route
+     */
     private boolean checkNetwork(String name, String zone) throws RemoteException, InterruptedException {
         JsonNode network = named("networks", "network", name);
         if (!zone.isEmpty()
@@ -56,6 +61,10 @@ record HetznerCatalog(HetznerClient client) {
                 .anyMatch(route -> route.path("destination").asString("").equals("0.0.0.0/0"));
     }
 
+    /**
+     * Fails unless the image, given by name or numeric ID, exists for the architecture. An empty
+     * architecture matches any.
+     */
     private void checkImage(String image, String architecture) throws RemoteException, InterruptedException {
         if (!image.matches("[0-9]+")) {
             String query = "include_deprecated=true" + (architecture.isEmpty() ? "" : "&architecture=" + architecture);
@@ -70,6 +79,10 @@ record HetznerCatalog(HetznerClient client) {
         }
     }
 
+    /**
+     * Returns the item with this name in an API collection. If there is none, the error names
+     * {@code setting}.
+     */
     JsonNode named(String collection, String setting, String name) throws RemoteException, InterruptedException {
         return choose(client.all(collection, ""), HetznerCatalog::nameOf, setting, name);
     }

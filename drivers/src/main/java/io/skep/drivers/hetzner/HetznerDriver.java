@@ -53,8 +53,10 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
             HttpTransport transport,
             InstantSource clock,
             RetryPolicy.Sleeper sleeper) {
-        super("hetzner", 10, Trait.EXPOSES_HOST_KEY);
-        // The limit refills continuously, so a sliding window of an hour would stall a run that Hetzner accepts.
+        super("hetzner", /* maxConcurrentCreates= */ 10, Trait.EXPOSES_HOST_KEY);
+        // skep does not limit its own request rate here. Hetzner's hourly allowance refills
+        // continuously, so counting the requests of the last hour would stall a run that Hetzner
+        // accepts.
         RequestBudget budget = RequestBudget.unlimited("Hetzner Cloud", clock, sleeper);
         project = new HetznerClient(
                 environment,
@@ -86,7 +88,10 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
         return Optional.of(new HetznerCatalog(reader(site)).check(HetznerSettings.known(site.settings())));
     }
 
-    /** The API reports neither a project's limits nor how many servers are in stock. */
+    /**
+     * Checks nothing, and says so in the report. The API gives neither a project's limits nor how
+     * many servers are in stock.
+     */
     @Override
     public CapacityReport checkCapacity(List<NewMachine> machines) {
         return new CapacityReport(
@@ -150,6 +155,8 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
     public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (JsonNode server : reader(site).all("servers", "label_selector=" + HetznerLabels.HOST_ID)) {
+            // A listing has no settings, so infer public_address = false from the server's
+            // addresses.
             Entries known = server.at("/public_net/ipv4/ip").isString() ? Entries.NONE : CloudAccess.PRIVATE_ONLY;
             new HetznerLabels(server)
                     .hostTag()
@@ -166,7 +173,7 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
         HetznerServers servers = new HetznerServers(client, tag);
         Optional<JsonNode> existing = servers.find();
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw CloudAccess.missingKey(tag, loginKey(site), "");
+            throw CloudAccess.missingKey(tag, loginKey(site), /* clause= */ "");
         }
         HetznerResources resources = new HetznerResources(client, tag);
         try {
@@ -181,7 +188,8 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
                 return toFound(site, tag, server);
             }
             JsonNode response;
-            // The lock keeps a placement group from being overfilled, and a destroy from removing the shared resources.
+            // The lock keeps concurrent creations from overfilling a placement group. It also keeps a concurrent destroy
+            // from removing the shared resources that this server needs.
             synchronized (this) {
                 response = servers.create(settings, loginKey(site).ensure());
             }
@@ -239,6 +247,9 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
         }
     }
 
+    /**
+     * Returns the client for read-only calls. Without a token, reports the driver as unavailable.
+     */
     private HetznerClient reader(Site site) throws DriverUnavailableException {
         if (!project.hasToken()) {
             throw new DriverUnavailableException("HCLOUD_TOKEN is not set. Run `export HCLOUD_TOKEN=...`.");

@@ -15,7 +15,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Finds, creates and powers the server of one host. */
 record HetznerServers(HetznerClient client, HostTag tag) {
-    /** Returns the server's name, which must be a valid host name. */
+    /**
+     * Returns the server's name, which Hetzner requires to be a valid host name. A name that is
+     * invalid or too long is adjusted, and gets a hash of the original as a suffix to keep it
+     * unique.
+     */
     static String nameOf(HostTag tag) {
         String name = HostLabels.machineName(tag);
         String valid = name.replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-|-$", "");
@@ -39,7 +43,10 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         return server;
     }
 
-    /** Requests the server, switched off, and returns the response with its actions. */
+    /**
+     * Requests a new server that stays powered off. Returns the API's response, which lists the
+     * actions to wait for.
+     */
     JsonNode create(HetznerSettings settings, String publicKey) throws RemoteException, InterruptedException {
         HetznerResources resources = new HetznerResources(client, tag);
         // Hetzner refuses a firewall on a server without a public interface.
@@ -74,7 +81,7 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         } catch (ApiException e) {
             if (e.reason().equals("uniqueness_error")) {
                 throw new RemoteException(
-                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet", true, e);
+                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet", /* retryable= */ true, e);
             }
             throw e;
         }

@@ -42,6 +42,9 @@ record HetznerSettings(
         Optional<JumpHost> jump)
         implements CloudAccess {
     static final String SERVER_TYPE = "server_type";
+    /**
+     * The server type to assume if none is configured or has been chosen from Hetzner's catalog.
+     */
     static final String USUAL_TYPE = "cx23";
 
     private static final int MAX_USER_DATA = 32 * 1024;
@@ -70,7 +73,10 @@ record HetznerSettings(
                 Entries.NONE.with(SERVER_TYPE, Values.text(USUAL_TYPE)).overlaidWith(settings));
     }
 
-    /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
+    /**
+     * Reads the settings without the schema's defaults. A setting whose value is not known yet
+     * stays empty, so that a check does not test the default in its place.
+     */
     static HetznerSettings known(Entries settings) {
         return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
@@ -104,7 +110,10 @@ record HetznerSettings(
                 .toList();
     }
 
-    /** Hetzner refuses a range whose host bits are set. */
+    /**
+     * Turns a range such as {@code 192.0.2.7/24} into {@code 192.0.2.0/24}, because Hetzner refuses
+     * host bits.
+     */
     private static String withoutHostBits(String range) {
         return Cidr.parseBlockOrAddress(range).map(Cidr::toCompressedString).orElse(range);
     }
@@ -146,6 +155,7 @@ record HetznerSettings(
         return problems;
     }
 
+    /** Also rejects a port number that starts with a zero, at either end of a range. */
     @Override
     public boolean accepts(CloudPorts ports) {
         return CloudAccess.super.accepts(ports) && !ports.spelling().matches("(.*-)?0.*");

@@ -23,14 +23,18 @@ import java.util.stream.Collectors;
  */
 public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, List<Diagnostic> diagnostics) {
 
-    /** Checks the hosts that a plan creates or replaces. A cloud that cannot be asked is a warning. */
+    /**
+     * Checks the hosts that a plan creates or replaces. If a cloud cannot be queried, the result
+     * has a warning.
+     */
     public static AccountCheck of(Plan plan, OperationContext context) throws InterruptedException {
-        return run(plan, context, false);
+        return run(plan, context, /* answerRequired= */ false);
     }
 
     /**
-     * Checks a plan that is about to be applied. If it also destroys a host, a cloud that cannot be asked is an error,
-     * because the apply could drain and delete that host and then fail to create the next.
+     * Checks a plan that is about to be applied. If the plan also destroys a host, failing to query
+     * a cloud is an error instead of a warning. Otherwise the apply could drain and delete that
+     * host, and then fail to create the new one.
      */
     public static AccountCheck beforeApply(Plan plan, OperationContext context) throws InterruptedException {
         return run(

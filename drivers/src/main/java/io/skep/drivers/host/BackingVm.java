@@ -26,11 +26,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The provider's resource that is a host's machine, as the host's {@code driver "provider"} block names it. The host is replaced
- * with that resource or one of its parts, and restarted by their updates.
+ * The virtual machine behind a host with {@code driver "provider"}. The VM is a Terraform
+ * provider's resource, which the driver block names. Replacing that resource or one of its parts
+ * replaces the host, and updating one counts as a restart of the host.
  *
+ * @param resource the address of the VM's resource
  * @param parts the other resources that make up the machine, such as its boot disk
  * @param liveAttributes the attributes whose update leaves the machine running
+ * @param cloudInit the {@code cloud_init} resource that the machine boots with
  * @param acceptsNewHostKey whether the key that a new machine presents is trusted
  */
 public record BackingVm(
@@ -40,7 +43,11 @@ public record BackingVm(
         Optional<Address> cloudInit,
         boolean acceptsNewHostKey) {
 
-    /** The setting, and the observed value, with the address under which the state has the resource after any moves. */
+    /**
+     * The key for the VM's current address in the state. After a {@code moved} block, that address
+     * differs from the one in the host's stored spec. A refresh puts the key in the host's
+     * settings, and then in its observed values.
+     */
     static final String FOUND_AT = "found_at";
 
     static final String RESOURCE_PATH = "settings[\"" + VmReference.RESOURCE + "\"]";
@@ -82,9 +89,11 @@ public record BackingVm(
     }
 
     /**
-     * Returns the host block without its dependencies on the VMs of other hosts. A reference to a VM through {@code
-     * each.value}, a local or a module depends on every instance of the VM's block, which would make every VM wait for
-     * every drain. Only the instances whose values the host reads are kept.
+     * Returns the host block without its dependencies on the VMs of other hosts.
+     *
+     * <p>A host that refers to its VM through {@code each.value}, a local or a module depends on
+     * every instance of the VM's block. A change to any one VM would then wait until all of those
+     * hosts were drained. So only the instances whose values the host reads remain dependencies.
      */
     public static EvaluatedBlock withoutOtherVms(EvaluatedBlock block) {
         Value driver = OpaqueValues.entry(block.body().get("driver"), VmReference.DRIVER);
@@ -118,6 +127,8 @@ public record BackingVm(
             List<Address> restartedBy = vm.resources().stream()
                     .filter(resource -> vm.restart(context.change(resource)).isPresent())
                     .toList();
+            // False if the host stays in the topology, but its driver block no longer names the VM
+            // and all of its parts.
             boolean stillNamed = context.spec(host).isEmpty()
                     || context.spec(host)
                             .flatMap(BackingVm::of)
@@ -127,7 +138,18 @@ public record BackingVm(
         });
     }
 
-    /** Returns the VM that the host runs on now, with the live attributes and any further parts that the topology gives it. */
+    /**
+     * Returns the VM that the host runs on now.
+     *
+     * <ul>
+     * <li>If the refresh did not find the host, this is the configured VM.
+     * <li>If the topology names the VM that was observed, this is the configured VM with the
+     * observed parts added.
+     * <li>If the topology names another VM or none, this is the observed VM.
+     * <li>If the host is switching to the provider driver and keeps its machine, this is the
+     * configured VM.
+     * </ul>
+     */
     private static Optional<BackingVm> presentVm(Address host, PlanContext context) {
         Optional<BackingVm> desired = context.spec(host).flatMap(BackingVm::of);
         if (!(context.observed(host) instanceof Observed.Present(Entries values, Entries _))) {
@@ -184,7 +206,7 @@ public record BackingVm(
                 new Text(resource.toString()),
                 new Text(
                         resource + ", which may restart" + (causes.isEmpty() ? "" : " for " + Wording.list(causes, 5))),
-                false);
+                /* forcesReplacement= */ false);
     }
 
     /** Returns a host's observed values with the address at which the refresh found its VM, if it has one. */
@@ -210,7 +232,11 @@ public record BackingVm(
                         .toList();
     }
 
-    /** Returns the outputs that an update of such a host changes, so that dependents do not plan with the previous ones. */
+    /**
+     * Returns the addresses and the port that an update of a VM-backed host changes, so that
+     * dependents do not plan with the previous values. A new value that is not known yet is
+     * returned as {@link Value#NOTHING}.
+     */
     static Entries plannedOutputs(Change change) {
         if (!(change instanceof Change.Update update) || of(update.after()).isEmpty()) {
             return Entries.NONE;
@@ -223,6 +249,8 @@ public record BackingVm(
                 outputs.put(name, OpaqueValues.containsUnknown(access.get(name)) ? Value.NOTHING : access.get(name));
             }
         }
+        // Apply the defaults for unset settings: the standard SSH port, and the address as the
+        // private address.
         if (outputs.containsKey("port") && access.get("port") instanceof Value.Nothing) {
             outputs.put("port", Values.number(SshSettings.of(Entries.NONE).portOrDefault()));
         }

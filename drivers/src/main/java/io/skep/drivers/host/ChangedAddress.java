@@ -31,7 +31,10 @@ record ChangedAddress(MachineIdentity identity) {
     private static final String ADDRESS = "address";
     private static final String PATH = "settings[\"address\"]";
 
-    /** The address in a driver's settings, and the new one in observed values. */
+    /**
+     * Reads either a driver's settings, which have {@code address}, or a host's observed values.
+     * Those have {@code movedTo} once the machine has been recognized at a new address.
+     */
     private record Location(
             MaybeKnown<String> address,
             @Named(Observed.MOVED_TO) Optional<String> movedTo) {
@@ -55,6 +58,8 @@ record ChangedAddress(MachineIdentity identity) {
         HostSpec desired = HostSpec.of(host, target.desired().orElse(target.spec()));
         Driver driver = Drivers.named(stored.driver());
         Optional<String> address = Location.of(desired.settings()).address().known();
+        // Only an adopted machine with a new, known address is followed, and only if the state has
+        // a swarm node for it.
         if (!driver.adopts()
                 || !desired.driver().equals(stored.driver())
                 || address.isEmpty()
@@ -95,7 +100,10 @@ record ChangedAddress(MachineIdentity identity) {
         }
     }
 
-    /** Returns the differences, in which the address of a recognized machine no longer forces a replacement. */
+    /**
+     * Returns the differences, with the address change turned into an in-place update if the same
+     * machine was recognized at the new address.
+     */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
         boolean recognized = Location.of(observed).movedTo().isPresent();
         return differences.stream()
@@ -103,7 +111,10 @@ record ChangedAddress(MachineIdentity identity) {
                 .toList();
     }
 
-    /** Returns the warning for a recognized machine. It tells how to proceed if the rest of the plan is refused. */
+    /**
+     * Returns a warning if the same machine was recognized at a new address. Its hint shows how to
+     * save just the address, in case skep refuses the rest of the plan.
+     */
     static List<Diagnostic> warnings(Address host, Observed observed) {
         return observed instanceof Observed.Present(Entries values, Entries _)
                 ? Location.of(values).movedTo().stream()

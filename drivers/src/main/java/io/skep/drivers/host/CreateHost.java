@@ -50,6 +50,8 @@ public record CreateHost(Address address, String driver, String name, Entries se
         if (!(context.change(address) instanceof Change.Update update) || !HostType.restartsHost(update)) {
             return List.of();
         }
+        // A stopped host is observed with ready = false, so its update has a difference in that
+        // attribute.
         boolean wasRunning = update.differences().stream()
                 .noneMatch(difference -> difference.path().equals("ready"));
         return List.of(wasRunning ? new Effect.RestartsMachine(address) : new Effect.StartsMachine(address));

@@ -30,7 +30,11 @@ public record DestroyHost(Address address, String driver, String name, Entries s
                 + name + " (" + driver + ")";
     }
 
-    /** A saved plan may name a driver that is not installed here. Its machine then counts as deleted. */
+    /**
+     * Declares that the machine is deleted, unless it was adopted. A saved plan may name a driver
+     * that is not installed here. skep then cannot tell whether the driver adopts, and assumes a
+     * deletion.
+     */
     @Override
     public List<Effect> effects(PlanContext context) {
         boolean outlivesSkep = Drivers.schemas().names().contains(driver)

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Checks a destroy of a topology that has never been applied according to its state. If the real state was lost, the
- * destroy would report "no changes" and wrongly suggest that the cluster is gone.
+ * Guards {@code skep destroy} when the state says that the topology has never been applied. The
+ * real state may have been lost. The destroy would then report "no changes", and wrongly suggest
+ * that the cluster is gone. So this class looks for hosts and other resources that exist anyway.
  *
  * @param program the command name to use in suggested commands
  */

@@ -15,6 +15,11 @@ final class HostCopy {
 
     private HostCopy() {}
 
+    /**
+     * Returns the stand-in's spec. A host that already has the stand-in's driver keeps its
+     * settings, except those that would clash with the original's network. Any other host loses all
+     * its driver settings.
+     */
     static Entries of(Entries spec, CopyContext copy) {
         boolean simulated = copy.simulated();
         String driver = simulated ? "simulated" : "lab";
@@ -25,7 +30,8 @@ final class HostCopy {
                 copy.note("Hosts have other addresses, and publish no ports on this machine.");
             }
         } else {
-            // Docker publishes no engine older than 28 for Debian 13.
+            // An engine from Docker's own repository gets Debian 12, because Docker publishes no
+            // engine older than 28 for Debian 13.
             boolean older = copy.realSpecs(copy.address().engine())
                     .anyMatch(engine -> engine.get("source").equals(Values.text("docker")));
             if (!simulated) {

@@ -25,7 +25,11 @@ import java.util.TreeMap;
  */
 public record HostSpec(String driver, String name, Entries settings) {
 
-    /** The attribute that is true once an exposed host key has been replaced. Other hosts do not have it. */
+    /**
+     * The attribute that is true once skep has replaced the SSH host key from the user data, which
+     * containers could read. Only a host that needs this replacement has the attribute. See {@link
+     * #exposesHostKey}.
+     */
     static final String HOST_KEY_REPLACED = "host_key_replaced";
 
     static final Schema SCHEMA = Schema.of(
@@ -85,7 +89,9 @@ public record HostSpec(String driver, String name, Entries settings) {
                 .filter(desired ->
                         OpaqueValues.origins(desired.entries().values()).isEmpty())
                 .orElse(stored.access());
-        // Release 0.2.0 stored a sensitive address as a digest, and in clear only among the outputs.
+        // In a state from release 0.2.0, the spec has only a digest of a sensitive address, and
+        // skep cannot connect to a digest. The host's outputs have the address in clear, so take it
+        // from there.
         TreeMap<String, Value> settings =
                 new TreeMap<>(stored.settings().overlaidWith(access).entries());
         settings.replaceAll((name, value) -> value instanceof Value.Masked && HostType.isStoredInClear(name)
@@ -117,6 +123,8 @@ public record HostSpec(String driver, String name, Entries settings) {
         TreeMap<String, Value> machine = new TreeMap<>();
         TreeMap<String, Value> access = new TreeMap<>();
         settings.entries().forEach((key, value) -> {
+            // A nested block, such as jump, counts as access. A key that the schema does not know
+            // defines the machine.
             boolean replaces = schema.attribute(key)
                     .map(Attribute::replaces)
                     .orElse(schema.block(key).isEmpty());

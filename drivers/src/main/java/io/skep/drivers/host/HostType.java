@@ -57,7 +57,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The {@code host} resource type, which exposes any driver as a resource. */
+/**
+ * The {@code host} resource type. It connects the planner to the drivers: it turns a {@code host}
+ * block into a resource, refreshes that resource through its driver, and plans the steps that
+ * create, update and destroy it.
+ */
 public final class HostType
         implements ResourceType,
                 Pinning,
@@ -97,7 +101,10 @@ public final class HostType
         this(identity, OutageSteps.NONE);
     }
 
-    /** Creates a type that also surrounds the reboot of a host outside the swarm with the steps that its engine needs. */
+    /**
+     * Creates a type that also prepares the engine for a reboot. {@code outageSteps} supplies the
+     * steps before and after the reboot of a host that has an engine but is not in the swarm.
+     */
     public HostType(MachineIdentity identity, OutageSteps outageSteps) {
         this.outageSteps = outageSteps;
         this.refresher = new HostRefresher(identity);
@@ -109,7 +116,7 @@ public final class HostType
      * block's diagnostics.
      */
     public static Resource resource(EvaluatedBlock block) {
-        return resource(block, false);
+        return resource(block, /* simulated= */ false);
     }
 
     /**
@@ -117,7 +124,7 @@ public final class HostType
      * names.
      */
     public static Resource simulatedResource(EvaluatedBlock block) {
-        return resource(block, true);
+        return resource(block, /* simulated= */ true);
     }
 
     private static Resource resource(EvaluatedBlock block, boolean simulated) {
@@ -139,9 +146,10 @@ public final class HostType
         HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
                 ? new HostSpec(SIMULATED, nameOf(block), SimulatedIds.standingInFor(driverBlock.getKey()))
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
-        // A host without an engine runs no containers, and skep may have no route to it.
+        // An exposed host key is replaced only on a host with an engine. Any other host runs no
+        // containers that could read the key, and skep may have no route to it.
         boolean replacesHostKey = Block.of(block.body()).engine().isPresent() && spec.exposesHostKey();
-        Entries values = spec.toEntries(true);
+        Entries values = spec.toEntries(/* ready= */ true);
         return new Resource(
                 block.address(),
                 replacesHostKey ? values.with(HostSpec.HOST_KEY_REPLACED, Values.bool(true)) : values,
@@ -164,8 +172,14 @@ public final class HostType
     }
 
     /**
-     * Returns whether an attribute of a host block is part of its endpoint, which the state stores in clear except for the
-     * passwords. The provider driver refuses such a value instead, because a provider's secret may have spread to it.
+     * Returns whether the state stores an attribute of a host block in clear even if it is
+     * sensitive. That applies to the attributes of the SSH endpoint, except for passwords.
+     *
+     * <p>Returns false for {@code driver "provider"}, where a sensitive endpoint value is an error
+     * instead. There the value may have been derived from a provider's secret.
+     *
+     * @param path the attribute's path, such as {@code driver.generic.address} or {@code
+     *     driver.generic.jump.user}
      */
     public static boolean storesInClear(String path) {
         return path.matches("driver\\.(?!" + VmReference.DRIVER + "\\.)[^.]+\\.(jump\\.)?\\w+")
@@ -340,7 +354,8 @@ public final class HostType
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        // A VM that stays keeps its replaced host key, and so must the local record of that key.
+        // A provider's VM may outlive its host block. The VM keeps the host key that skep gave it,
+        // so plan no DestroyHost step, which would delete the local record of that key.
         boolean vmStays = context.change(delete.address()) instanceof Change.Delete
                 && BackingVm.of(delete.before())
                         .filter(vm -> !vm.isDestroyed(context))
@@ -350,6 +365,8 @@ public final class HostType
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        // After an unfinished apply, any of the steps may be outstanding, so a pending host repeats
+        // them.
         boolean pending = context.isPending(update.address());
         List<String> paths = update.differences().stream().map(Difference::path).toList();
         List<Step> steps = new ArrayList<>();
@@ -357,6 +374,8 @@ public final class HostType
         if (restartsHost(update)) {
             steps.addAll(around.beforeReboot(update.address()));
         }
+        // CreateHost also updates and starts an existing machine. It is not needed if only the host
+        // key changes.
         if (pending || !paths.equals(List.of(HostSpec.HOST_KEY_REPLACED))) {
             CreateHost create = createStep(update.address(), update.after());
             steps.add(create);
@@ -403,7 +422,11 @@ public final class HostType
                 : List.of();
     }
 
-    /** Returns whether an update starts a host's machine or reboots it. A saved plan may name a driver that is not installed here. */
+    /**
+     * Returns whether an update starts a host's machine or reboots it. A saved plan may name a
+     * driver that is not installed here. The settings that cause a reboot are then unknown, so only
+     * a start is detected.
+     */
     static boolean restartsHost(Change.Update update) {
         HostSpec spec = HostSpec.of(update.address(), update.after());
         List<String> restartedBy = Drivers.schemas().names().contains(spec.driver())

@@ -26,7 +26,12 @@ import java.util.Optional;
  */
 public final class VmAccess {
 
+    /** The settings that a {@code cloud_init} supplies. */
     private static final List<String> LOGIN = List.of("user", "key", "host_key", "host_fingerprint", "known_hosts");
+    /**
+     * The settings that become outputs of the host. Plans and states show them, so they must not be
+     * sensitive.
+     */
     private static final List<String> SHOWN = List.of("address", "private_address", "port", "user", "host_key");
 
     /**
@@ -49,22 +54,23 @@ public final class VmAccess {
     static Entries forRefresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Entries stored = HostSpec.Stored.of(target.spec()).merged();
         Optional<BackingVm> desired = target.desired().flatMap(BackingVm::of);
-        boolean known = HostOutputs.of(target.outputs()).id().isPresent();
+        boolean hasStoredId = HostOutputs.of(target.outputs()).id().isPresent();
         Optional<VmIdentity> vm = VmIdentity.find(context, target, BackingVm.of(stored, Optional.empty()));
         if (vm.isEmpty()) {
             return stored;
         }
         Entries configured = HostSpec.settingsForRefresh(target);
         Optional<Value> formerKey = formerKeyInUse(context, target);
-        // A newly configured address may already be the VM's, or may work only after this plan has updated or replaced
-        // the VM. So keep the stored settings while the host still responds with them. Also keep them if the topology
-        // names another VM, or if a configured setting is sensitive but would be shown.
+        // The stored settings win over the configured ones in three cases: the topology names
+        // another VM, a configured setting in SHOWN is sensitive, or the host still responds with
+        // the stored settings. In the last case, a newly configured address may work only after
+        // this plan has updated or replaced the VM.
         boolean keepsStored = !vm.map(VmIdentity::resource).equals(desired.map(BackingVm::resource))
                 || sensitiveSetting(configured).isPresent()
-                || (known && !configured.equals(stored) && ChangedAddress.responds(context, target.address()));
+                || (hasStoredId && !configured.equals(stored) && ChangedAddress.responds(context, target.address()));
         Entries settings = formerKey.map(key -> stored.with("key", key)).orElse(keepsStored ? stored : configured);
         boolean reachable = sensitiveSetting(settings).isEmpty() && hasAddress(settings);
-        return reachable || known
+        return reachable || hasStoredId
                 ? complete(context, vm.get(), settings, target.outputs()).orElse(stored)
                 : stored;
     }
@@ -82,6 +88,7 @@ public final class VmAccess {
                 : Optional.empty();
     }
 
+    /** Returns whether skep can log in to the host with this SSH key file. */
     private static boolean admits(ReadContext context, RefreshTarget host, Value key) throws InterruptedException {
         try {
             context.connectReadOnly(host.address(), host.outputs().with("key", key));
@@ -113,7 +120,9 @@ public final class VmAccess {
                 + " user and the keys that it has now, and add cloud_init afterward");
     }
 
-    /** Returns the site of a step, in which passwords stay secret. */
+    /**
+     * Returns the site for a step, with the completed settings. Passwords in them are not revealed.
+     */
     static Site forApply(ApplyContext context, Address host, Entries planned) {
         Entries settings = context.resolveDeferred(planned);
         BackingVm vm = BackingVm.of(settings, Optional.empty());
@@ -168,6 +177,10 @@ public final class VmAccess {
                 .isPresent();
     }
 
+    /**
+     * Returns the settings with the VM's identity and the login from its {@code cloud_init}.
+     * Returns empty if the host has a {@code cloud_init} whose outputs are not in the state.
+     */
     private static Optional<Entries> complete(ReadContext context, VmIdentity vm, Entries settings, Entries outputs) {
         Optional<Address> cloudInit = BackingVm.of(settings, Optional.empty()).cloudInit();
         Entries completed = settings;

@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * @param system {@code debian:bookworm} or {@code debian:trixie}
  * @param withEngine whether Docker Engine is preinstalled
- * @param engineSuite the later Debian suite whose Docker Engine packages the host gets, instead of its own
+ * @param engineSuite a newer Debian suite, such as {@code sid}, to take the Docker Engine packages from
  * @param kernel the kernel that the host runs on
  * @param from what the host image is built from, {@code packages} or {@code image}; if empty, whichever this machine
  *     supports
@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param cpuLimit the CPU limit, such as {@code 1.5}
  * @param disk the size of {@code /var/lib/docker} in bytes, which is then a tmpfs, or a block device if the host has
  *     its own kernel
- * @param publishedPorts the ports to publish on the engine's machine, such as {@code 8080:80}
+ * @param publishedPorts the ports to publish on the machine that runs the lab, such as {@code 8080:80}
  * @param subnet the subnet of the topology's network
  * @param address a fixed address in that subnet
  */

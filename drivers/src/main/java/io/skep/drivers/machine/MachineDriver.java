@@ -67,8 +67,10 @@ public final class MachineDriver implements Driver, PowerControl {
     }
 
     /**
-     * Validates the options against the plugin's flags. A missing plugin is reported only by apply, because reading the
-     * topology must not require it. An inspection starts no plugin.
+     * Validates the options against the plugin's flags, which means starting the plugin. Checks
+     * nothing in two cases. If the plugin is not installed, apply reports that, because reading the
+     * topology must not require it. During an {@link Inspection}, such as an editor's, no process
+     * may be started.
      */
     @Override
     public List<String> problems(Entries configured) {
@@ -127,6 +129,7 @@ public final class MachineDriver implements Driver, PowerControl {
             return machine(site, existing.get()).start();
         }
         if (existing.isPresent()) {
+            // An earlier run was interrupted while it created the machine. Remove what it left, and start over.
             machine(site, existing.get()).remove();
         }
         directories.createEmpty(tag);
@@ -146,7 +149,7 @@ public final class MachineDriver implements Driver, PowerControl {
                 .find(tag)
                 .filter(MachineMetadata::isCreated)
                 .orElseThrow(() -> new RemoteException(
-                                "The machine of host " + tag.name() + " was not fully created.", false)
+                                "The machine of host " + tag.name() + " was not fully created.", /* retryable= */ false)
                         .advising(NextStep.skep("apply")));
         switch (desired) {
             case OFF, KILLED, SAVED -> machine(site, directory).stop();
@@ -154,6 +157,10 @@ public final class MachineDriver implements Driver, PowerControl {
         }
     }
 
+    /**
+     * Returns the machine's directory, or empty if this computer has none. A lookup treats that as
+     * unavailable, because another computer may have created the machine, but a creation proceeds.
+     */
     private Optional<MachineDirectory> findLocal(HostTag tag) {
         try {
             return directories.find(tag);

@@ -48,6 +48,7 @@ record PluginExecutables(String searchPath) implements Plugins {
 
     private Optional<Path> findExecutable(String name) {
         Stream<String> files = Stream.of("docker-machine-driver-" + name, "docker-machine");
+        // The second candidate, docker-machine itself, counts only for a core driver.
         return files.limit(CORE_DRIVERS.contains(name) ? 2 : 1)
                 .flatMap(file -> Stream.of(searchPath.split(File.pathSeparator))
                         .filter(directory -> !directory.isEmpty())
@@ -77,14 +78,17 @@ record PluginExecutables(String searchPath) implements Plugins {
                         "Cannot find docker-machine-driver-" + name + " on the PATH"
                                 + (CORE_DRIVERS.contains(name) ? ", or docker-machine, which includes this plugin" : "")
                                 + ". Install the plugin",
-                        false));
+                        /* retryable= */ false));
         try {
             PluginOutput output = PluginOutput.create();
-            // Ignore SIGINT in the plugin. The first Ctrl-C lets running steps finish, but it reaches every process in
-            // the foreground group. Go keeps an ignored signal ignored.
+            // Make the plugin ignore SIGINT. skep lets running steps finish after the first Ctrl-C,
+            // but the signal reaches every process in the foreground group and would end the
+            // plugin. A Go program that starts with a signal ignored keeps ignoring it.
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; exec \"$0\"", program.toString())
                     .redirectOutput(output.stdoutFile().toFile())
                     .redirectError(output.stderrFile().toFile());
+            // A plugin serves requests only if it finds this fixed token, which Docker Machine
+            // defines.
             builder.environment().putAll(Map.of("MACHINE_PLUGIN_TOKEN", "42", "MACHINE_PLUGIN_DRIVER_NAME", name));
             Process process = builder.start();
             try {
@@ -96,10 +100,11 @@ record PluginExecutables(String searchPath) implements Plugins {
             }
         } catch (IOException e) {
             String message = "Cannot start the plugin " + name + " (" + program + "): " + e.getMessage();
-            throw new RemoteException(message, false, e);
+            throw new RemoteException(message, /* retryable= */ false, e);
         }
     }
 
+    /** Waits for the plugin's first line of output, which is the address that it listens on. */
     private static String awaitAddress(Process process, PluginOutput output) throws IOException, InterruptedException {
         Backoff backoff =
                 RetryPolicy.ofTimeout(START_TIMEOUT, Duration.ofMillis(10)).start();

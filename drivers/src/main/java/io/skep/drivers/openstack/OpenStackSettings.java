@@ -31,6 +31,8 @@ import java.util.Optional;
  * The settings of a {@code driver "openstack"} block.
  *
  * @param cpus the minimum number of CPUs
+ * @param memory the minimum memory in bytes
+ * @param diskSize the size of the boot volume in bytes; empty to boot from the flavor's own disk
  */
 record OpenStackSettings(
         String image,

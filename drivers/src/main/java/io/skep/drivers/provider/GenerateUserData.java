@@ -19,7 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Generates a host key, and the user data that installs it and skep's login key. Nothing uses a result that was not journaled. */
+/**
+ * The step that creates a {@code cloud_init} resource. It generates an SSH host key, and the user
+ * data that installs that key and skep's login key.
+ *
+ * <p>Each run generates a different host key. Repeating the step after a crash is still safe,
+ * because no VM gets the user data before the step's result is in the journal.
+ */
 public record GenerateUserData(Address address, Entries spec) implements Step.Harmless {
 
     private record Spec(Optional<String> hostname, String user, List<String> parts) {

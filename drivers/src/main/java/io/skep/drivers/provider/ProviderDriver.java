@@ -38,8 +38,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reaches a machine that a provider's resource creates and destroys. The driver itself changes nothing, and reads only its
- * settings, which the host resource completes from the state.
+ * The driver of a host whose machine is a Terraform provider's resource. The provider creates and
+ * destroys the machine, so this driver changes nothing and sends no request. It derives the
+ * endpoint from its settings, which the host resource has completed from the state.
  */
 public final class ProviderDriver implements Driver {
 
@@ -150,7 +151,11 @@ public final class ProviderDriver implements Driver {
         return problems;
     }
 
-    /** Replaces each reference with the resource's address. An invalid one has been reported, and no plan is made of it. */
+    /**
+     * Replaces the references in {@code resource} and {@code parts} with resource addresses. An
+     * invalid {@code resource} gets a placeholder. {@link #problems} has already reported it, so
+     * the placeholder never reaches a plan.
+     */
     @Override
     public Entries completed(Entries settings, Beside beside) {
         Settings given = Settings.READER.readKnownParts(settings);
@@ -189,6 +194,7 @@ public final class ProviderDriver implements Driver {
     @Override
     public Optional<Found> adopt(Site site, HostTag tag, String id) {
         Optional<Found> found = find(site, tag);
+        // The import ID must be either the address of the VM's resource or the machine's own ID.
         if (Settings.READER.readKnownParts(site.settings()).resource() instanceof Value.Text(String vm)
                 && !id.equals(vm)
                 && found.filter(host -> !host.id().equals(id)).isPresent()) {

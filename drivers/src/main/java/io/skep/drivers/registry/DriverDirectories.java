@@ -41,7 +41,8 @@ record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path
     /** Loads a driver. Returns empty if no driver has that name. */
     Optional<Driver> load(String name) {
         Path userDriver = userDirectory.resolve(name);
-        // A name such as ../x would load code from wherever a topology says.
+        // Match the name against the directory's listing, instead of testing whether the path
+        // exists. Otherwise a topology could use a name such as ../x to load code from anywhere.
         if (LocalDirectory.subdirectoryNames(userDirectory).contains(name)) {
             return Optional.of(IsolatedDriverLoader.load(name, userDriver));
         }

@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
- * creates allow overlay traffic only on the default port. This rule adds no edges.
+ * creates allow overlay traffic only on the default port.
  */
 public final class DataPathPortWarning implements PlanCheck {
     private static final long DEFAULT_PORT = 4789;

@@ -22,6 +22,9 @@ public final class DistinctHosts implements PlanCheck {
 
     private record Access(@Default("22") MaybeKnown<Long> port, List<Hop> jump) {}
 
+    /**
+     * Reads a {@code jump} block. It also reads the host's own settings, for their {@code address}.
+     */
     private record Hop(MaybeKnown<String> host, MaybeKnown<String> address) {}
 
     private static final SpecReader<Host> HOST = SpecReader.of(Host.class);
@@ -56,8 +59,9 @@ public final class DistinctHosts implements PlanCheck {
     }
 
     /**
-     * Returns a host's address, port and jump hosts. The same address behind different jump hosts is a different
-     * machine.
+     * Returns a host's address, port and jump hosts as one string, or empty if the address or the
+     * port is not known. The jump hosts are included because the same address behind different jump
+     * hosts is a different machine.
      */
     static Optional<String> location(Entries spec) {
         Host host = HOST.read(spec);

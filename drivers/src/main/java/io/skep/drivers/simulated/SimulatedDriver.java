@@ -128,8 +128,9 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
-        // A machine that an earlier release created without an SSH key stays that way, so that its users do not have to
-        // start sharing one.
+        // Earlier releases created simulated machines that need no SSH key. Such a machine stays
+        // keyless. Otherwise everyone who shares its topology would suddenly need a copy of the key
+        // file.
         boolean keyless = existing.isPresent()
                 && SimulatedMachines.requireOpen(site.dataDirectory()).needsNoKey(tag);
         Settings settings = READER.readKnownParts(site.settings());

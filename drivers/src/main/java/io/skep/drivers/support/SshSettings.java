@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings of a driver for machines that it does not create, or of one of its {@code jump} blocks: how to connect to a machine over SSH. */
+/**
+ * How to connect over SSH to a machine that the driver does not create. The record reads either the
+ * driver's block or one of its {@code jump} blocks. {@link #schema} describes the settings.
+ */
 public record SshSettings(
         Optional<String> address,
         Optional<String> host,
@@ -46,7 +49,10 @@ public record SshSettings(
         return port.orElse(22L).intValue();
     }
 
-    /** Returns the schema of a host's driver block: the driver's own attributes, and the login settings between them. */
+    /**
+     * Returns the schema of a driver block: the attributes in {@code first}, then the SSH login
+     * settings, then the attributes in {@code last}.
+     */
     public static Schema schema(List<Attribute> first, List<Attribute> last) {
         List<Attribute> attributes = new ArrayList<>(first);
         attributes.addAll(List.of(

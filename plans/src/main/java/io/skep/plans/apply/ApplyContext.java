@@ -33,7 +33,7 @@ public interface ApplyContext extends ReadContext {
 
     /** Returns the key that a new machine presents at the endpoint in these outputs. See {@link Hosts#learnHostKey}. */
     default String learnHostKey(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        throw new RemoteException("cannot learn the host key of " + host + " outside an apply", false);
+        throw new RemoteException("cannot learn the host key of " + host + " outside an apply", /* retryable= */ false);
     }
 
     /** Returns the entries with every deferred value resolved and every sensitive value revealed. */
@@ -51,8 +51,9 @@ public interface ApplyContext extends ReadContext {
     }
 
     /**
-     * Returns an ID for the running step, for use with detached commands. The ID stays the same when the step is
-     * resumed after a crash.
+     * Returns an ID for the running step's detached commands, which keep running on a host if the
+     * connection is lost. The ID stays the same when the step is resumed after a crash, so the step
+     * finds those commands again.
      */
     String stepId();
 
@@ -78,8 +79,8 @@ public interface ApplyContext extends ReadContext {
     void sleep(Duration duration) throws InterruptedException;
 
     /**
-     * Returns a backoff that waits {@code delay} between attempts until the timeout, as {@link TimeLimits} raises it,
-     * expires. It uses this context's clock.
+     * Returns a backoff that waits {@code delay} between attempts until the timeout expires. The
+     * timeout is first scaled by {@link TimeLimits}. The backoff uses this context's clock.
      */
     default Backoff backoff(Duration timeout, Duration delay) {
         return RetryPolicy.ofTimeout(TimeLimits.scale(timeout), delay).start(this::now, this::sleep);
@@ -103,15 +104,16 @@ public interface ApplyContext extends ReadContext {
                 if (!backoff.awaitNext()) {
                     String reason = Objects.requireNonNullElse(
                             error.getMessage(), error.getClass().getSimpleName());
-                    throw new RemoteException(failure + " " + TimeLimits.within(timeout) + ": " + reason, true, error);
+                    throw new RemoteException(failure + " " + TimeLimits.within(timeout) + ": " + reason, /* retryable= */ true, error);
                 }
             }
         }
     }
 
     /**
-     * Reads a value until it is the awaited one, as {@link #retry} does. A timeout reports the last error, or describes
-     * the last value.
+     * Calls {@code probe} until its value satisfies {@code awaited}. Errors are retried as in
+     * {@link #retry}. A timeout reports the last error, or the {@code description} of the last
+     * value.
      */
     default <T> T poll(
             Duration timeout,
@@ -123,7 +125,7 @@ public interface ApplyContext extends ReadContext {
         return retry(timeout, failure, () -> {
             T value = probe.run();
             if (!awaited.test(value)) {
-                throw new RemoteException(description.apply(value), true);
+                throw new RemoteException(description.apply(value), /* retryable= */ true);
             }
             return value;
         });

@@ -36,16 +36,20 @@ public interface Hosts {
     /** Makes {@link #connect} wait longer than usual for a host that was just created or started. */
     default void expectBoot(Address host) {}
 
-    /** Discards what the run remembers of all hosts, because any of them may have changed. */
+    /**
+     * Discards the cached results of reads from all hosts. Call it when a host may have changed
+     * since it was read.
+     */
     default void forgetReadings() {}
 
     /**
-     * Logs in to a new machine without verifying its host key, waiting as long as for one that boots, and returns that key as a
-     * line such as {@code ssh-ed25519 AAAA...}. Jump hosts are verified. Nothing is run, and the connection is not kept.
+     * Logs in to a new machine without verifying its host key, and returns that key as a line such
+     * as {@code ssh-ed25519 AAAA...}. Waits for the machine to boot. The keys of jump hosts are
+     * still verified. No command is run, and the connection is not kept.
      */
     default String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        throw new RemoteException("accept_new_host_key does not work for " + host + " in this kind of run", false);
+        throw new RemoteException("accept_new_host_key does not work for " + host + " in this kind of run", /* retryable= */ false);
     }
 
     /** The former name of {@link #connectReadOnly}. */

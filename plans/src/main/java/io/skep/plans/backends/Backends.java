@@ -107,9 +107,12 @@ public final class Backends {
     }
 
     /**
-     * Guards a state whose key is the directory name. Earlier releases allowed that, so clones in differently named
-     * directories each created their own state and cluster. If the state has already been applied, this only adds a
-     * warning; otherwise it throws. A state that only a plan created (serial 0) does not count as applied.
+     * Refuses a new remote state whose key would be the directory's name, and only warns about an
+     * existing one.
+     *
+     * <p>With such a key, clones in differently named directories each create their own state and
+     * cluster. Earlier releases allowed it, so a state that has already been applied must keep
+     * working. A state that only a plan created (serial 0) does not count as applied.
      */
     private static void acceptOnlyExistingState(RemoteStateStore store, StateSettings settings) {
         if (store.generations().latestSerial().orElse(0L) == 0) {

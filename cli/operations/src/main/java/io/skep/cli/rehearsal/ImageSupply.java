@@ -38,17 +38,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Brings the services' images to lab hosts, as archives that their engines preload. An image comes from a real node if
- * one has it, and otherwise from the local engine. The lab hosts pull any other image, without credentials.
+ * Supplies the services' images to a rehearsal, which applies the topology to a copy of the cluster
+ * on lab hosts.
+ *
+ * <p>{@link #collect} saves each image as an archive, from a real node if one has the image, and
+ * otherwise from the local engine. {@link #useIn} then makes the copy's engines preload the
+ * archives. The lab hosts pull an image that was not saved, without credentials.
  */
 final class ImageSupply {
     private static final Duration SAVE_TIMEOUT = Duration.ofHours(2);
 
     private final ReadContext real;
     private final Path directory;
+    /** Collects the ways in which the copy differs from the real cluster, for the user. */
     private final CopyDifferences differences;
+    /** Maps an image's name in the topology to its name in the copy. */
     private final Map<String, String> copiedNames = new HashMap<>();
     private final List<String> archives = new ArrayList<>();
+    /**
+     * The engines that were contacted so far. An empty value means that the engine did not respond.
+     */
     private final Map<EngineLocation, Optional<EngineReader>> engines = new HashMap<>();
 
     /** Creates a supply that reads the real cluster through {@code real}, and writes archives to the directory. */
@@ -58,7 +67,10 @@ final class ImageSupply {
         this.differences = differences;
     }
 
-    /** Saves the images of the services that no archive of the topology provides. */
+    /**
+     * Saves each service's image, unless the topology already preloads that image from an archive
+     * of its own.
+     */
     void collect(Collection<Resource> resources) throws RemoteException, InterruptedException {
         try {
             Set<String> preloaded = new HashSet<>();
@@ -103,6 +115,10 @@ final class ImageSupply {
         return resource;
     }
 
+    /**
+     * Returns the archives that an engine preloads, or none for another kind of resource. An
+     * archive whose file is missing is left out, and reported as a difference.
+     */
     private List<String> existingArchives(Resource resource) {
         List<String> files = new ArrayList<>(
                 resource.address().is(Kinds.ENGINE)
@@ -116,11 +132,16 @@ final class ImageSupply {
         return files;
     }
 
-    /** Saves an image if an engine has it, and returns the name by which the copy knows it. */
+    /**
+     * Saves an image from the first engine that can export it, and returns the image's name in the
+     * copy. If no engine can, returns the name unchanged, for the lab hosts to pull.
+     */
     private String save(Address service, ImageName image) throws IOException, RemoteException, InterruptedException {
         List<EngineLocation> locations = new ArrayList<>();
         real.outputs(Kinds.NODE).keySet().forEach(node -> locations.add(EngineLocation.of(node)));
         locations.add(EngineLocation.LOCAL);
+        // The engines that have the image but cannot export it, because one of its layers is
+        // missing.
         List<String> incomplete = new ArrayList<>();
         for (EngineLocation location : locations) {
             Optional<EngineReader> engine = engine(location, service);
@@ -153,12 +174,19 @@ final class ImageSupply {
         return image.text();
     }
 
+    /**
+     * Returns whether the local engine can run the image's platform. Assumes so if the local engine
+     * does not respond.
+     */
     private boolean runsHere(ImageView image, Address service) throws RemoteException, InterruptedException {
         Optional<EngineReader> local = engine(EngineLocation.LOCAL, service);
         return local.isEmpty() || new EngineImages(local.get()).nativePlatform().canRun(image.platform());
     }
 
-    /** Returns the image's name in the copy, or empty if the engine exports the image without its content. */
+    /**
+     * Exports an image to a new archive, and returns the image's name in the copy. Returns empty if
+     * the engine's export is missing the image's content.
+     */
     private Optional<String> download(EngineReader engine, String id, ImageName image)
             throws IOException, RemoteException, InterruptedException {
         // An engine that loads an image from an archive does not learn its registry digest. So the digest becomes a
@@ -184,6 +212,11 @@ final class ImageSupply {
         return Optional.of(image.hasDigest() ? name : image.text());
     }
 
+    /**
+     * Returns the engine at a location, or empty if it does not respond. The first failure is
+     * reported as a difference of the engine's host, or of {@code service} if the engine is the
+     * local one.
+     */
     private Optional<EngineReader> engine(EngineLocation location, Address service) throws InterruptedException {
         if (!engines.containsKey(location)) {
             try {

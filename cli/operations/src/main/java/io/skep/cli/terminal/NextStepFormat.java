@@ -4,7 +4,10 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import java.util.List;
 
-/** Renders next steps, as text and as JSON. No other class does. */
+/**
+ * Renders next steps, the advice that follows an error or a finding, as text and as JSON. All such
+ * rendering belongs in this class.
+ */
 public final class NextStepFormat {
     private NextStepFormat() {}
 

@@ -21,9 +21,12 @@ import java.util.Optional;
 public record Terminal(boolean interactiveOutput, boolean interactiveInput, AnsiStyle style, TextWidth width) {
 
     /** Input and output are both pipes, so there is no color and no redrawing. */
-    public static final Terminal NONE = new Terminal(false, false, AnsiStyle.PLAIN, TextWidth.PIPE);
+    public static final Terminal NONE = new Terminal(/* interactiveOutput= */ false, /* interactiveInput= */ false, AnsiStyle.PLAIN, TextWidth.PIPE);
 
-    /** Detects the terminal of the current process. The launcher measures it, which takes Java much longer. */
+    /**
+     * Detects the terminal of the current process. The width comes from the launcher, as the
+     * property {@code skep.columns}, because measuring it in Java takes much longer.
+     */
     public static Terminal detect(boolean noColor) {
         return fromEnvironment(
                 System.getenv(), isTerminal(0), isTerminal(1), noColor, Integer.getInteger("skep.columns", 0));

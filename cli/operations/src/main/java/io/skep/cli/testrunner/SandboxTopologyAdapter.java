@@ -38,7 +38,10 @@ public final class SandboxTopologyAdapter {
         this.directory = directory;
     }
 
-    /** Creates the empty archives and returns the topology without its imports. */
+    /**
+     * Returns the topology for the sandbox, without its imports and provisioners. Also writes an
+     * empty image archive into the sandbox for each one that a resource asks for.
+     */
     public Topology prepare(Topology topology) {
         Directives directives = topology.directives();
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
@@ -48,12 +51,12 @@ public final class SandboxTopologyAdapter {
                         directives.lifecycles(),
                         directives.moves(),
                         directives.removals(),
-                        new TreeMap<>(),
+                        /* imports= */ new TreeMap<>(),
                         directives.checks(),
                         directives.outputPreconditions(),
                         directives.blocks(),
                         directives.generators(),
-                        List.of(),
+                        /* provisioners= */ List.of(),
                         directives.formerMoves(),
                         directives.moduleInputs()));
     }
@@ -64,6 +67,10 @@ public final class SandboxTopologyAdapter {
                 : resource;
     }
 
+    /**
+     * Writes an image archive without images, unless the file exists or the path leads outside the
+     * sandbox.
+     */
     private void createEmptyArchive(String path) {
         Path file = directory.resolve(path).normalize();
         if (!file.startsWith(directory) || Files.exists(file)) {

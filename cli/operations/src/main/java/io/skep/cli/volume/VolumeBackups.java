@@ -33,15 +33,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The backups of the volume that the user named. Changes nothing: it returns steps, or a {@link UserError} that says why there are
- * none.
+ * The backups of one declared volume, for the {@code skep volume} commands that list, take, test
+ * and restore them. This class changes nothing itself. It returns a step for the command to run, or
+ * throws a {@link UserError} that says why the request is impossible.
  *
  * @param context the result of a refresh
- * @param spec the spec of the backups as it was applied, with its secrets still hidden
+ * @param spec the spec of the volume's backup resource, with its secrets still hidden. It comes
+ *     from the state, or from the topology if the resource has not been applied.
  */
 public record VolumeBackups(ReadContext context, State state, Topology topology, VolumeHealth volume, Entries spec) {
 
-    /** A restore, and the sentences that say what it does. */
+    /** A planned restore. {@code preview} tells the user what the step will do. */
     public record Restore(Step step, Snapshot snapshot, String preview) {}
 
     /** Finds a declared volume of the state, or else of the topology, by its address, its name or its label. */
@@ -80,7 +82,10 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 stamp + "-" + state.serial());
     }
 
-    /** Returns the step that runs the drill now. */
+    /**
+     * Returns the step that runs the drill, a test restore of a backup, now. The stamp
+     * distinguishes this drill from earlier ones.
+     */
     public Step drill(String stamp) {
         if (BackupSpec.of(spec).drill().isEmpty()) {
             throw new UserError(
@@ -92,6 +97,10 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 volume.address().as(Kinds.BACKUP), timerHost(), volume.name(), stamp + "-" + state.serial());
     }
 
+    /**
+     * Returns the host on which the volume's backup timer is installed. Throws if the timer is
+     * missing or unreachable.
+     */
     private Address timerHost() {
         Address backup = volume.address().as(Kinds.BACKUP);
         return switch (context.observed(backup)) {
@@ -135,6 +144,11 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 .toList();
     }
 
+    /**
+     * Returns the snapshot that an ID or {@link Snapshot#LATEST} selects. If there is none, the
+     * error suggests listing the snapshots, or taking a first backup if the user asked for the
+     * latest and there is nothing to list.
+     */
     private Snapshot find(SnapshotListing listing, String id) {
         List<Snapshot> snapshots = listing.own();
         boolean newest = id.equals(Snapshot.LATEST);
@@ -185,7 +199,13 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                                 "The present data is kept as an old copy, so the host needs space for both."));
     }
 
-    /** Plans to restore into a new volume, which skep does not manage. */
+    /**
+     * Plans to restore into a new volume, which skep does not manage.
+     *
+     * @param id the snapshot's ID, or {@link Snapshot#LATEST}
+     * @param name the name of the new volume
+     * @param hostName the host of the new volume; by default, the host of the declared volume
+     */
     public Restore restoreBeside(DeferredValues values, String id, String name, Optional<String> hostName)
             throws InterruptedException {
         if (!VolumeBlock.isValidName(name)) {

@@ -26,11 +26,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provisions hosts as Amazon EC2 instances. The AWS SDK is not loaded until a host is first looked up, created or
- * destroyed, so parsing and validating a topology do not need it.
+ * Provisions hosts as Amazon EC2 instances. The AWS SDK is not loaded until a host is first looked
+ * up, created or destroyed, so parsing and validating a topology do not need it.
  *
- * <p>An external host's {@code id} is its instance ID ({@code InstanceId} in Docker Machine's config.json), which the
- * settings {@code region} and {@code endpoint} locate. A key pair is given by its name ({@code KeyName}).
+ * <p>Through {@link ExternalHosts}, the driver also controls instances that Docker Machine created.
+ * Their {@code id} is the instance ID ({@code InstanceId} in Docker Machine's config.json), and the
+ * settings {@code region} and {@code endpoint} say where to look. A key pair is given by its name
+ * ({@code KeyName}).
  */
 public final class AwsDriver extends CloudDriver implements PowerControl, ExternalHosts {
 
@@ -44,7 +46,7 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
     }
 
     AwsDriver(Supplier<Ec2Hosts> hostsFactory) {
-        super("aws", 20, Trait.FILTERS_SWARM_TRAFFIC);
+        super("aws", /* maxConcurrentCreates= */ 20, Trait.FILTERS_SWARM_TRAFFIC);
         this.hostsFactory = hostsFactory;
     }
 
@@ -68,7 +70,8 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
         AwsSettings given = AwsSettings.known(settings);
         Map<CloudId, CloudIdSource> ids = new HashMap<>();
         ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
-        // Without either setting, a subnet that was added to the VPC may change the choice.
+        // The zone follows from subnet or zones. With neither set, skep chooses among the VPC's subnets. A subnet
+        // that was added since may change that choice, so a replacement's zone is not known in advance.
         ids.put(
                 CloudId.ZONE,
                 given.subnet().isPresent()

@@ -28,7 +28,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/** The settings of a {@code driver "aws"} block. Sizes are in bytes. */
+/**
+ * The settings of a {@code driver "aws"} block. {@link #SCHEMA} describes each one. Sizes are in
+ * bytes.
+ */
 record AwsSettings(
         String instanceType,
         Optional<String> image,
@@ -157,7 +160,10 @@ record AwsSettings(
         return READER.readKnownParts(settings);
     }
 
-    /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
+    /**
+     * Reads the settings without the schema's defaults. A setting whose value is not known yet
+     * stays empty, so that a check does not test the default in its place.
+     */
     static AwsSettings known(Entries settings) {
         return WITHOUT_DEFAULTS.readKnownParts(settings);
     }

@@ -16,7 +16,10 @@ import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 
-/** Checks with read-only requests that an account can launch a host. Skips what depends on an absent setting. */
+/**
+ * Checks during a plan, with read-only requests, that an account can launch a host. A setting may
+ * be absent because its value is not known yet, so a check that needs an absent setting is skipped.
+ */
 final class Ec2AccountCheck {
 
     private interface Check {
@@ -51,7 +54,11 @@ final class Ec2AccountCheck {
         return new CloudAccount(describeAccount(credentials), warnings);
     }
 
-    /** Role and SSO credentials carry their account. A default VPC cannot be shared, so its owner is the caller. */
+    /**
+     * Names the account for the user. The ID is that of the default VPC's owner, who must be the
+     * caller because a default VPC cannot be shared. Failing that, the ID comes from the
+     * credentials, but only role and SSO credentials carry one.
+     */
     private String describeAccount(AwsCredentials credentials) {
         String key = credentials.accessKeyId();
         return defaultVpcOwner
@@ -60,6 +67,10 @@ final class Ec2AccountCheck {
                 .orElse("the AWS account of the access key ending in " + key.substring(Math.max(0, key.length() - 4)));
     }
 
+    /**
+     * Runs a check. If the IAM policy forbids one of its requests, adds a warning instead of
+     * failing.
+     */
     private void ifAllowed(String subject, Check check) throws RemoteException, InterruptedException {
         try {
             check.run();
@@ -71,7 +82,11 @@ final class Ec2AccountCheck {
         }
     }
 
-    /** A region that the SDK does not know is either new or misspelled, and a misspelled one has no endpoint to ask. */
+    /**
+     * Fails if the region does not exist. A region that the SDK does not know is either new or
+     * misspelled. A misspelled region has no endpoint to query, so this looks the name up in the
+     * account's list of regions.
+     */
     private void checkRegion() throws RemoteException, InterruptedException {
         if (settings.endpoint().isPresent() || Region.regions().contains(Region.of(settings.region()))) {
             return;
@@ -122,6 +137,8 @@ final class Ec2AccountCheck {
             return;
         }
         InstanceTypeInfo type = findType(region, name);
+        // A name pattern is searched among the images of image_owner. If that setting is absent, it
+        // may just not be known yet, so finding no image is only a warning.
         boolean ownerMayBeUnknown =
                 settings.image().filter(image -> !image.startsWith("ami-")).isPresent()
                         && settings.imageOwner().isEmpty();

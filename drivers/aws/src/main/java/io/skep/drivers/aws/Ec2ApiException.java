@@ -37,7 +37,10 @@ final class Ec2ApiException extends RemoteException {
                 .contains(code);
     }
 
-    /** Returns whether the instance profile or its role does not exist or is not visible yet. EC2 has no code for that. */
+    /**
+     * Returns whether the instance profile or its role is missing, which includes being too new for
+     * EC2 to see. EC2 has no error code for this case, so the message is matched.
+     */
     boolean isProfileMissing() {
         return code.equals("InvalidParameterValue")
                 && (apiMessage.contains("Invalid IAM Instance Profile")

@@ -35,16 +35,18 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 
 /**
- * Creates, finds and destroys hosts on EC2. Creates the shared security group first, then the host's own group, then
- * the instance, and destroys them in reverse order. Whatever an interrupted run leaves behind can therefore be found by
- * its tags.
+ * Creates, finds and destroys hosts on EC2, for {@link AwsDriver}. Creates the security group that
+ * the topology's hosts share first, then the host's own group, then the instance, and destroys them
+ * in reverse order. Whatever an interrupted run leaves behind can therefore be found by its tags.
  */
 final class Ec2Hosts {
 
     private record LockKey(Ownership owner, Ec2Client region) {}
 
     private final Ec2Clients clients;
-    // Creating a host takes the read lock. Removing the shared resources takes the write lock.
+    // Keeps the destruction of the last host from removing the shared security group and the SSH
+    // key while another host is being created. Creation takes the read lock, and the removal takes
+    // the write lock.
     private final Map<LockKey, ReentrantReadWriteLock> sharedResourceLocks = new ConcurrentHashMap<>();
 
     Ec2Hosts(Ec2Clients clients) {
@@ -72,6 +74,10 @@ final class Ec2Hosts {
         return host.map(instance -> toFound(site, instance));
     }
 
+    /**
+     * Describes a security group that has outlived a host's instance. That is the host's own group,
+     * or the shared group once the topology has no instances left.
+     */
     Optional<String> describeLeftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Ec2Region region = regionOf(site);
         Ec2SecurityGroups groups = new Ec2SecurityGroups(region);
@@ -126,7 +132,7 @@ final class Ec2Hosts {
             throw new RemoteException(
                     "Instance " + id + " of host " + tag.name() + " is running but has no public address."
                             + " Set reached_by = \"private\", add a jump block, or replace the host",
-                    false);
+                    /* retryable= */ false);
         }
         return host;
     }
@@ -148,6 +154,7 @@ final class Ec2Hosts {
         }
     }
 
+    /** Returns the power and delete controls for an instance that skep did not create. */
     InstanceControl external(Site site, String id) throws DriverUnavailableException {
         return new InstanceControl(regionOf(site), id);
     }

@@ -16,9 +16,15 @@ import software.amazon.awssdk.services.ec2.model.Vpc;
 record Ec2Placement(String subnet, String vpc, String zone) {
 
     /**
-     * Chooses the placement deterministically. Uses the configured subnet if there is one. Otherwise uses the host's
-     * zone, or the first zone that offers its instance type and in which the VPC has a subnet. Within that zone, prefers
-     * the default subnet, then one whose public address setting matches the host's.
+     * Chooses the placement deterministically. Uses the configured subnet if there is one.
+     * Otherwise chooses among the VPC's subnets:
+     *
+     * <ol>
+     * <li>If {@code zones} is set, the host's name selects one of those zones. If not, takes the
+     * first zone that has a subnet, preferring zones that offer the instance type.
+     * <li>Within that zone, prefers the default subnet, then a subnet whose public address setting
+     * matches the host's.
+     * </ol>
      */
     static Ec2Placement choose(Ec2Region region, AwsSettings settings, String hostName)
             throws RemoteException, InterruptedException {
@@ -33,8 +39,9 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 filters.add(Ec2Region.filter("availability-zone", AwsSettings.zoneOf(hostName, settings.zoneNames())));
             }
         }
-        boolean isZoneFree = subnet.isEmpty() && settings.zones().isEmpty();
-        List<String> preferredZones = isZoneFree ? preferredZones(region, settings.instanceType()) : List.of();
+        boolean mayUseAnyZone = subnet.isEmpty() && settings.zones().isEmpty();
+        List<String> preferredZones = mayUseAnyZone ? preferredZones(region, settings.instanceType()) : List.of();
+        // false sorts before true, so each boolean key below is false for the preferred subnets.
         return region
                 .call(
                         "DescribeSubnets",

@@ -79,7 +79,7 @@ record Ec2Region(
             throw interrupted;
         } catch (SdkClientException e) {
             throw new RemoteException(
-                    "EC2 in " + name + " did not respond to " + action + ": " + e.getMessage(), true, e);
+                    "EC2 in " + name + " did not respond to " + action + ": " + e.getMessage(), /* retryable= */ true, e);
         }
     }
 

@@ -31,7 +31,11 @@ import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.SpotInstanceType;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
-/** Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier requests. */
+/**
+ * Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier
+ * requests, because each request carries a {@linkplain #clientToken client token} that a repeated
+ * run computes again.
+ */
 record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, String authorizedKey) {
     private static final int DEFAULT_ROOT_GIB = 16;
     private static final String DATA_DEVICE = "/dev/sdf";
@@ -69,7 +73,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
         throw new RemoteException(
                 "AWS returned a terminated instance for every request to launch host " + tag.name()
                         + ". Try again in an hour",
-                false);
+                /* retryable= */ false);
     }
 
     /**
@@ -85,6 +89,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
         try {
             region.call("RunInstances", ec2 -> ec2.runInstances(request));
         } catch (Ec2ApiException e) {
+            // EC2 reports a successful dry run as an error with this code.
             if (!e.code().equals("DryRunOperation")) {
                 throw e;
             }
@@ -96,6 +101,11 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
         userData(SshKey.generate(tag.name()));
     }
 
+    /**
+     * Sends the launch request, and returns the instance that its client token stands for. That
+     * instance may have been terminated. Returns empty if EC2 refuses the token and no instance of
+     * the host becomes visible.
+     */
     private Optional<Instance> runInstance(RunInstancesRequest request, Ec2Placement placement)
             throws RemoteException, InterruptedException {
         try {
@@ -111,7 +121,9 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
             if (e.code().equals("IdempotentInstanceTerminated")) {
                 return Optional.empty();
             }
-            // An earlier run used the token with a different host key. Its instance exists or will be visible soon.
+            // A mismatch means that an earlier run sent the same token with other parameters, as
+            // happens because each run generates a new SSH host key. That run's instance exists or
+            // will be visible soon.
             if (!e.code().equals("IdempotentParameterMismatch")) {
                 throw e;
             }
@@ -213,9 +225,13 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     }
 
     /**
-     * Returns the first-boot script that formats the data disk and mounts the engine's directories on it, or empty if
-     * the host has no data disk. The device name depends on the instance type, so the script looks for a blank disk of
-     * the right size. With {@code nofail}, the host boots without the disk, but nothing waits for it unless a unit says so.
+     * Returns the first-boot script that formats the data disk and mounts the engine's directories
+     * on it, or empty if the host has no data disk. The device name depends on the instance type,
+     * so the script looks for a blank disk of the right size.
+     *
+     * <p>The mounts have {@code nofail}, so that the host boots even without the disk. But systemd
+     * then does not wait for them, so the script also makes Docker and containerd require the
+     * mounts.
      */
     private Optional<String> dataDiskScript() {
         return gibibytes(settings.dataSize()).map(size -> """
@@ -267,12 +283,13 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     }
 
     /**
-     * Returns the idempotency token for a host's next instance, by which EC2 recognizes two requests for the same instance,
-     * even if they come from different processes.
+     * Returns the idempotency token for a host's next instance. EC2 launches only one instance for
+     * all requests with the same token, even if they come from different processes.
      *
-     * @param groups the IDs of the host's security groups. Its own group is deleted with it, so a host that is created
-     *     again does not repeat the tokens of its predecessors.
-     * @param spent the IDs of the host's terminated instances that EC2 still lists, and the tokens that it has refused
+     * @param groups the IDs of the host's security groups. The host's own group is deleted with the
+     *     host, so a recreated host has a new group ID, and therefore new tokens.
+     * @param spent the IDs of the host's terminated instances that EC2 still lists, and the tokens
+     *     that EC2 has refused. Each addition yields a new token.
      */
     static String clientToken(HostTag tag, List<String> groups, SortedSet<String> spent) {
         String identity = String.join(

@@ -50,7 +50,10 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
                 .getQuotasList();
     }
 
-    /** An image, or a family that stands for its newest image. */
+    /**
+     * An image, or a family that stands for its newest image. {@code owner} is the project that has
+     * it.
+     */
     record ImageName(String owner, boolean isFamily, String name) {
 
         private static final Pattern PATH =
@@ -100,7 +103,11 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
                 () -> config.routes().list(owner).iterateAll());
     }
 
-    /** Returns the IP address that {@code external_address} means, which is an address or the name of a reserved one. */
+    /**
+     * Resolves the {@code external_address} setting to an IP address. A value that starts with a
+     * letter is the name of a reserved address, and is looked up. Any other value is returned
+     * unchanged.
+     */
     String resolveAddress(String zone, String nameOrAddress) throws RemoteException {
         if (!Character.isLetter(nameOrAddress.isEmpty() ? '0' : nameOrAddress.charAt(0))) {
             return nameOrAddress;

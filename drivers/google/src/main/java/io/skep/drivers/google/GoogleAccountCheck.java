@@ -58,7 +58,10 @@ final class GoogleAccountCheck {
         return new CloudAccount("Google Cloud project " + api.project(), List.copyOf(warnings));
     }
 
-    /** Makes a call that creating a host needs too, so a refusal is an error. */
+    /**
+     * Checks access to the project by listing its instances. Creating a host needs the same call,
+     * so a refusal is an error and not a warning.
+     */
     private void checkProject(String topology) throws RemoteException {
         try {
             api.listInstances(GoogleLabels.filter(topology));
@@ -87,6 +90,8 @@ final class GoogleAccountCheck {
         if (name.isEmpty()) {
             return Optional.empty();
         }
+        // The outer Optional is empty if Google refused the read, and the inner one if the type
+        // does not exist.
         Optional<Optional<MachineType>> type = tryRead("machine_type", () -> catalog.findMachineType(zone, name.get()));
         if (type.isPresent() && type.get().isEmpty()) {
             List<String> existing = tryRead("machine_type", () -> catalog.listMachineTypes(zone))
@@ -110,12 +115,17 @@ final class GoogleAccountCheck {
         String owner = path.get().owner();
         boolean isFamily = path.get().isFamily();
         String name = path.get().name();
+        // The outer Optional is empty if Google refused the read, and the inner one if the image
+        // does not exist.
         Optional<Optional<Image>> image = tryRead("the image", () -> catalog.findImage(path.get()));
         if (image.isPresent() && image.get().isEmpty()) {
             List<String> existing = tryRead("the image", () -> catalog.listImages(owner)).orElse(List.of()).stream()
                     .filter(candidate -> !isFamily || !candidate.hasDeprecated())
                     .map(isFamily ? Image::getFamily : Image::getName)
                     .toList();
+            // Whether skep has certainly searched the right project. An absent image_project may
+            // just not be known yet, but an image called debian* is taken to be in the default
+            // project.
             boolean isOwnerCertain = settings.imageProject().isPresent()
                     || settings.image().orElse("").contains("/")
                     || (namesImage() && name.startsWith("debian"));
@@ -212,10 +222,12 @@ final class GoogleAccountCheck {
         return false;
     }
 
+    /** Returns whether the settings choose an image, as opposed to leaving it to the default. */
     private boolean namesImage() {
         return settings.image().isPresent() || settings.imageFamily().isPresent();
     }
 
+    /** Throws a problem that is certain, and adds any other as a warning. */
     private void report(boolean isCertain, String problem) {
         if (isCertain) {
             throw new UserError(problem);
@@ -223,7 +235,10 @@ final class GoogleAccountCheck {
         warnings.add(problem);
     }
 
-    /** Returns empty, and adds a warning, if Google refuses a read that creating a host does not need. */
+    /**
+     * Makes a read that only this check needs. If Google refuses it, adds a warning and returns
+     * empty, because creating the host may still succeed.
+     */
     private <T> Optional<T> tryRead(String subject, Lookup<T> lookup) throws RemoteException {
         try {
             return Optional.of(lookup.read());
@@ -241,14 +256,19 @@ final class GoogleAccountCheck {
                 + " To list the choices, run `gcloud compute " + listCommand + "`.";
     }
 
-    /** Returns a warning for each region of the zones in which an instance without an external address has no route out. */
+    /**
+     * Returns warnings if an instance without an external address could not reach the internet.
+     * There is one warning if the network has no default route, and otherwise one for each region
+     * that is missing Cloud NAT.
+     */
     private List<String> outboundWarnings(List<String> zones) throws RemoteException {
         String project = settings.networkProject().orElse(catalog.project());
         String network = settings.networkName();
         List<Route> routes = catalog.listRoutes(project).stream()
                 .filter(this::isDefaultRoute)
                 .toList();
-        // Such a route leads to a NAT instance, a VPN or another network, beyond which skep cannot see.
+        // A default route that bypasses the internet gateway leads to a NAT instance, a VPN or
+        // another network. skep cannot see beyond those, so it does not warn.
         if (routes.stream().anyMatch(route -> route.getNextHopGateway().isEmpty())) {
             return List.of();
         }

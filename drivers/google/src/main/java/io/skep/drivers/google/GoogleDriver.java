@@ -27,14 +27,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provisions hosts as Google Compute Engine instances. The Google SDK is not loaded until the first host lookup, so the
- * methods used to load a topology work without it.
+ * Provisions hosts as Google Compute Engine instances. The Google SDK is not loaded until the first
+ * host lookup, so the methods used to load a topology work without it.
  *
- * <p>As {@link ExternalHosts}, the {@code id} is the instance's name, which is {@code MachineName} in Docker Machine's
- * {@code config.json}. The settings {@code project} and {@code zone} locate it ({@code Project} and {@code Zone}). The
- * key pair is ignored, because the key is in the instance's metadata. Like Docker Machine, the driver stops an instance
- * that is to be killed, also deletes the disk {@code NAME-disk}, and leaves the shared firewall rule {@code
- * docker-machines}. A machine with {@code UseExisting} was not created by Docker Machine and must not be destroyed.
+ * <p>Through {@link ExternalHosts}, the driver also controls instances that Docker Machine created.
+ * The caller must not destroy a machine whose {@code config.json} has {@code UseExisting}, because
+ * Docker Machine only adopted that instance.
+ *
+ * <ul>
+ * <li>The {@code id} is the instance's name, which is {@code MachineName} in {@code config.json}.
+ * The settings {@code project} and {@code zone} ({@code Project} and {@code Zone}) say where to
+ * look.
+ * <li>The key pair is ignored, because the key is in the instance's metadata.
+ * <li>As in Docker Machine, killing an instance stops it. Destroying it also deletes the disk
+ * {@code NAME-disk}, but leaves the shared firewall rule {@code docker-machines}.
+ * </ul>
  */
 public final class GoogleDriver extends CloudDriver implements PowerControl, ExternalHosts {
 
@@ -48,7 +55,7 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
     }
 
     GoogleDriver(Map<String, String> environment, Pace clock) {
-        super("google", 20, Trait.FILTERS_SWARM_TRAFFIC);
+        super("google", /* maxConcurrentCreates= */ 20, Trait.FILTERS_SWARM_TRAFFIC);
         this.environment = Map.copyOf(environment);
         this.clock = clock;
     }
@@ -93,8 +100,9 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
     public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
         GoogleSettings given = GoogleSettings.known(settings);
         Map<CloudId, CloudIdSource> ids = new HashMap<>();
-        // A replacement instance has the same link as the old one, but whatever was attached to the old instance must
-        // be attached again. So its ID counts as new.
+        // The ID is the instance's resource link, which a replacement shares with the old instance.
+        // The ID still counts as new, because whatever was attached to the old instance must be
+        // attached again.
         ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
         ids.put(
                 CloudId.ZONE,

@@ -74,12 +74,12 @@ final class GoogleErrors {
             return new RemoteException(
                     description + " failed: Google rejected the credentials, which may have expired or been revoked."
                             + " Run `gcloud auth application-default login`, or set GOOGLE_APPLICATION_CREDENTIALS to a valid key.",
-                    false);
+                    /* retryable= */ false);
         }
         if (status(failure) == 0) {
             String reason = String.valueOf(failure.getMessage());
             return new RemoteException(
-                    description + " failed: Compute Engine did not respond (" + reason + ")", true, failure);
+                    description + " failed: Compute Engine did not respond (" + reason + ")", /* retryable= */ true, failure);
         }
         ErrorResponse errorResponse = parseError(failure);
         // Omit the cause: it quotes the request, which may contain a private host key.
@@ -158,7 +158,10 @@ final class GoogleErrors {
                 : fallback;
     }
 
-    /** Places a shortage. A quota applies to the zone's region, whereas capacity is specific to the zone. */
+    /**
+     * Completes a shortage error with the machine type, the location and advice. The location is
+     * the zone's region for an exhausted quota, and the zone itself for a lack of capacity.
+     */
     static RemoteException shortage(ShortageException error, String project, String zone, Instance instance) {
         String machineType = ComputeApi.lastSegment(instance.getMachineType());
         return QUOTA_REASONS.contains(error.code())

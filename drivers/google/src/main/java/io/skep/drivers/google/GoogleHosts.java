@@ -37,7 +37,8 @@ final class GoogleHosts {
     private final SdkComputeApiFactory apiFactory;
     private final Map<String, String> environment;
     private final Pace clock;
-    // Host creation holds the read lock. Deleting unused firewall rules takes the write lock.
+    // Keeps a cleanup from deleting a firewall rule that looks unused only because its instance is
+    // still being created. Host creation holds the read lock, and the cleanup takes the write lock.
     private final Map<Ownership, ReadWriteLock> locks = new ConcurrentHashMap<>();
 
     GoogleHosts(Map<String, String> environment, Pace clock) {
@@ -113,10 +114,11 @@ final class GoogleHosts {
             readLock.unlock();
         }
         if (lifecycle.mayLeaveUnusedRules(instance.require())) {
-            cleanUp(instances, site, true);
+            cleanUp(instances, site, /* includeRules= */ true);
         }
         lifecycle.updateMetadata(instance.require());
-        // The rules exist now, even if a list does not show them yet.
+        // Report the desired firewall rules instead of listing them. They exist by now, but a
+        // listing may not show them yet.
         List<Firewall> rules = FirewallRules.of(tag.owner(), GoogleSettings.of(site.settings()));
         return ObservedInstance.of(site, tag, instance.require(), rules).toFound();
     }
@@ -125,14 +127,15 @@ final class GoogleHosts {
         TopologyInstances instances = topologyInstances(site);
         Instance instance = findOwnInstance(instances, site, tag)
                 .orElseThrow(
-                        () -> new RemoteException("The instance of host " + tag.name() + " no longer exists", false));
+                        () -> new RemoteException("The instance of host " + tag.name() + " no longer exists", /* retryable= */ false));
         NamedInstance.of(instances.api(), instance, clock).setPower(desired);
     }
 
     CloudAccount checkAccount(Site site) throws RemoteException {
         GoogleSettings settings = GoogleSettings.known(site.settings());
         try {
-            // The default project is filled in when the topology is loaded, so an absent one is unknown or sensitive.
+            // The default project is filled in when the topology is loaded, so an absent project is
+            // one that is sensitive or not known yet. Only the credentials can be checked then.
             if (settings.project().isEmpty()) {
                 apiFactory.credentials(settings.endpoint());
                 return new CloudAccount("a Google Cloud project whose ID is sensitive or not known yet", List.of());

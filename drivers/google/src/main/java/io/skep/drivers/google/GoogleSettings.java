@@ -33,9 +33,12 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * The settings of a {@code driver "google"} block. Sizes are in bytes.
+ * The settings of a {@code driver "google"} block. {@link #SCHEMA} describes each one. Sizes are in
+ * bytes.
  *
- * @param jump the {@code jump} block, for which {@code via} is a short form
+ * @param givenProject the raw value of {@code project}, which tells an unset project from one that
+ *     is not known yet
+ * @param jump the {@code jump} block, or the jump host that the shorthand {@code via} names
  */
 record GoogleSettings(
         Optional<String> project,
@@ -164,7 +167,10 @@ record GoogleSettings(
         return READER.readKnownParts(settings);
     }
 
-    /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
+    /**
+     * Reads the settings without the schema's defaults. A setting whose value is not known yet
+     * stays empty, so that a check does not test the default in its place.
+     */
     static GoogleSettings known(Entries settings) {
         return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
@@ -394,6 +400,7 @@ record GoogleSettings(
         }
 
         private void checkMetadataSizes() {
+            // user_data is stored in the metadata in base64, which turns three bytes into four.
             long total = Math.ceilDiv(settings.userData().getBytes(UTF_8).length, 3) * 4L;
             for (Map.Entry<String, String> entry : settings.metadata().entrySet()) {
                 int size = entry.getValue().getBytes(UTF_8).length;

@@ -80,7 +80,9 @@ final class InstanceLifecycle {
     }
 
     /**
-     * Returns whether the host's settings have changed, so that one of its previous firewall rules may now be unused.
+     * Returns whether one of the host's previous firewall rules may now be unused. That is so if
+     * the settings differ from those in the instance's metadata, and skep managed the firewall
+     * under those previous settings.
      */
     boolean mayLeaveUnusedRules(Instance instance) {
         Entries previous = InstanceMetadata.of(instance).settings();
@@ -141,7 +143,7 @@ final class InstanceLifecycle {
                                 + " To see its boot log, run `gcloud compute instances get-serial-port-output "
                                 + instance.getName() + " --project "
                                 + instances.api().project() + "`.",
-                        true);
+                        /* retryable= */ true);
             }
             clock.pause(POLL_INTERVAL);
             attributes = instances.api().getGuestAttributes(instance);
@@ -153,6 +155,10 @@ final class InstanceLifecycle {
         }
     }
 
+    /**
+     * Sets the configured network tags and those of skep's firewall rules. Keeps the tags that were
+     * added outside skep.
+     */
     private void updateTags(Instance instance) throws RemoteException {
         Set<String> current = new TreeSet<>(instance.getTags().getItemsList());
         Set<String> unmanagedTags = new TreeSet<>(current);
@@ -173,6 +179,10 @@ final class InstanceLifecycle {
                                 .build());
     }
 
+    /**
+     * Replaces the previously configured labels with the current ones. Keeps the labels that were
+     * added outside skep.
+     */
     private void updateLabels(Instance instance) throws RemoteException {
         Map<String, String> desired = new TreeMap<>(instance.getLabelsMap());
         desired.keySet()
@@ -185,6 +195,10 @@ final class InstanceLifecycle {
         }
     }
 
+    /**
+     * Returns the metadata that the instance keeps for its lifetime, which excludes the startup
+     * script of its first boot.
+     */
     private InstanceMetadata permanentMetadata(String hostKeyLine) {
         return InstanceMetadata.permanent(
                 tag, site.settings(), hostKeyLine, new LoginKey(site, GoogleHosts.DRIVER_NAME).ensure());

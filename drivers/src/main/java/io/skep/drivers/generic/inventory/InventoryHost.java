@@ -51,9 +51,10 @@ public record InventoryHost(
     }
 
     /**
-     * Returns whether its known_hosts file has a key for it. A file that cannot be read has none.
+     * Returns whether this machine's known_hosts file has a host key for it that is not revoked.
+     * Returns false if the file cannot be read.
      *
-     * @param directory the directory that a relative file is in
+     * @param directory the directory against which a relative path is resolved
      */
     public boolean isKnown(Path directory, Path home) {
         String name = knownHosts.orElse("~/.ssh/known_hosts");

@@ -44,7 +44,11 @@ public final class RemoteStateStore extends BackendStateStore {
         this.registry = registry;
     }
 
-    /** Fails if a local state was left behind. Ignoring it would create every resource a second time. */
+    /**
+     * Handles a backend that has no state yet. Fails if a local state exists, as it does when the
+     * user has added a backend without migrating. Ignoring the local state would create every
+     * resource a second time.
+     */
     @Override
     protected Optional<State> loadLegacy() {
         if (LocalStateStore.exists(dataDirectory)) {
@@ -63,7 +67,8 @@ public final class RemoteStateStore extends BackendStateStore {
     @Override
     public StateLock lock(String operation, Duration timeout) throws InterruptedException {
         if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
-            // Fails on another project's state, which must not be registered.
+            // Read only for the check: this throws if the key holds another project's state, and
+            // the workspace must then not be registered.
             generations().latestSerial();
             try {
                 registry.get().add(workspace);

@@ -69,7 +69,8 @@ public final class ApplyOperation {
     /**
      * Creates an operation.
      *
-     * @param name what the lock and the journal call it, such as "destroy". After a kill, it decides whether an apply is advised.
+     * @param name the operation's name in the lock and the journal, such as "destroy". If the run is killed, skep
+     *     later uses the name to decide whether to suggest {@code skep apply}.
      */
     public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight, String name) {
         this(context, stopSignal, preflight, name, ReadBack.NONE);
@@ -103,10 +104,10 @@ public final class ApplyOperation {
     }
 
     /**
-     * Applies the plan, without refreshing again where that would only repeat {@code planned}.
+     * Applies the plan, and reuses the plan's own refresh where a second one would only repeat it.
      *
-     * @param planned the refresh that the plan is based on, if the caller has held the state's lock since before it and
-     *     has not waited for the user
+     * @param planned the refresh that the plan is based on. Pass it only if the state has been
+     *     locked since before that refresh, and no prompt has waited for the user since.
      */
     public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
         Hosts remembering = planned.map(RefreshSnapshot::hosts)
@@ -115,7 +116,12 @@ public final class ApplyOperation {
                 .runUnderLock(plan, planned, context);
     }
 
-    /** The read-back takes nothing on trust, so {@code readBackContext} remembers no readings. */
+    /**
+     * Takes the state's lock, checks the plan and executes it.
+     *
+     * @param readBackContext the context for the {@link ReadBack}. Unlike this operation's own
+     *     context, it caches no reads, because the read-back must see the hosts as they really are.
+     */
     private ApplyResult runUnderLock(Plan plan, Optional<RefreshSnapshot> planned, OperationContext readBackContext)
             throws InterruptedException {
         StalePlanCheck staleCheck = new StalePlanCheck(
@@ -131,7 +137,9 @@ public final class ApplyOperation {
             RefreshView view = new RefreshView(
                     readBackContext, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
             try (BoundedReadBack boundedReadBack = new BoundedReadBack(readBack, plan, view, stopSignal)) {
-                // The baseline is read during the preflight checks, except in a run that has to be deterministic.
+                // The read-back's baseline, its view of the hosts before the steps, is read
+                // concurrently with the preflight checks. A run with a parallelism of 1 must be
+                // deterministic, so it waits for the baseline first.
                 if (context.parallelism() == 1) {
                     boundedReadBack.awaitBaseline();
                 }
@@ -160,9 +168,12 @@ public final class ApplyOperation {
     }
 
     /**
-     * Repeats the refresh that planning did, and rejects the plan if the results differ. Old instances are moved to
-     * their deposed addresses only after the refresh, as during planning, because a service's observed state depends on
-     * which of its networks are deposed.
+     * Repeats the refresh that planning did, and rejects the plan if the results differ.
+     *
+     * <p>A create-before-destroy replacement deposes the old instance, which moves it to another
+     * address in the state. As during planning, those moves are made only after the refresh. A
+     * service's observed state depends on which of its networks are deposed, so another order would
+     * make the plan look stale.
      */
     private RefreshSnapshot refreshAsPlanned(State stored, Plan plan, StalePlanCheck staleCheck)
             throws InterruptedException {
@@ -212,7 +223,11 @@ public final class ApplyOperation {
         return masked;
     }
 
-    /** Moves and imports change what is read, and -refresh=false has read nothing. */
+    /**
+     * Returns whether the plan's refresh can stand in for a new one. It cannot if the plan has
+     * moves or imports, which change what a refresh reads, or if the plan was created with {@code
+     * -refresh=false}.
+     */
     private static boolean canReuseRefresh(Plan plan) {
         return plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
     }
@@ -241,7 +256,10 @@ public final class ApplyOperation {
         private final DeferredConditions conditions;
         private final List<JournalEntry> initialEntries;
 
-        /** {@code state} is the stored state with the plan's moves and imports. */
+        /**
+         * Prepares the execution. {@code stored} is the state as it was loaded, and {@code state}
+         * adds the plan's moves and imports.
+         */
         Execution(Plan plan, State stored, State state, RefreshSnapshot refresh) {
             this.plan = plan;
             this.stored = stored;
@@ -265,7 +283,7 @@ public final class ApplyOperation {
         ApplyResult checkConditions() {
             List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
             return new ApplyResult(
-                    state, List.of(), failures, List.of(), false, conditions.evaluateChecks(), List.of());
+                    state, List.of(), failures, List.of(), /* interrupted= */ false, conditions.evaluateChecks(), List.of());
         }
 
         ApplyResult run(BoundedReadBack boundedReadBack) {
@@ -279,6 +297,10 @@ public final class ApplyOperation {
             return report(writer.state(), result, findings);
         }
 
+        /**
+         * Returns how far the apply got: the steps that started, those that completed, and those
+         * that never started.
+         */
         private ReadBack.Reach reach(PlanExecutor.ExecutionResult result) {
             Set<String> completed = Set.copyOf(result.completed());
             return new ReadBack.Reach(
@@ -329,12 +351,15 @@ public final class ApplyOperation {
             return result;
         }
 
-        /** The resources that a partial plan leaves out stay as they are stored. */
+        /**
+         * Returns the resources that will exist after the apply. A resource that a partial plan
+         * leaves out, as with {@code -target}, keeps its stored spec.
+         */
         private SortedMap<Address, Resource> resourcesAfterPlan() {
             TreeMap<Address, Resource> resources = new TreeMap<>();
             state.resources()
                     .forEach((address, kept) ->
-                            resources.put(address, new Resource(address, kept.spec(), kept.dependencies(), "")));
+                            resources.put(address, new Resource(address, kept.spec(), kept.dependencies(), /* location= */ "")));
             plan.changes().forEach(change -> resources.remove(change.address()));
             resources.putAll(plan.desired());
             return resources;

@@ -47,7 +47,10 @@ public record ApplyResult(
             List<NextStep> nextSteps)
             implements Advised {
 
-        /** Returns whether this is no step's failure, but that of the conditions of a resource that the plan did not touch. */
+        /**
+         * Returns whether a condition failed on a resource that the plan did not touch. No step has
+         * failed then, and {@code stepId} is a placeholder.
+         */
         public boolean isOfConditions() {
             return stepId.equals(conditionsId(address));
         }

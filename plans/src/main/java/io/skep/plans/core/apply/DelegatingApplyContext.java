@@ -35,10 +35,14 @@ interface DelegatingApplyContext extends ApplyContext {
     @Override
     default void sleep(Duration duration) throws InterruptedException {
         view().context().clock().pause(duration);
+        // The hosts may have changed during the pause.
         view().context().hosts().forgetReadings();
     }
 
-    /** Even the first attempt of a wait asks the host. */
+    /**
+     * Starts a wait. Discards the cached reads first, so that even the first attempt queries the
+     * host.
+     */
     @Override
     default Backoff backoff(Duration timeout, Duration delay) {
         view().context().hosts().forgetReadings();

@@ -27,6 +27,10 @@ import java.util.function.Supplier;
  */
 final class PlanExecutor {
     private final List<PlannedStep> steps;
+    /**
+     * Whether the plan has no desired resources. A failure then holds back only the steps that
+     * depend on it.
+     */
     private final boolean teardown;
     private final StepRunner runner;
     private final int parallelism;
@@ -44,6 +48,7 @@ final class PlanExecutor {
 
     // Guarded by the lock.
     private final StepQueue ready;
+    /** The worker threads that are running a step. */
     private final Set<Thread> running = new HashSet<>();
     private final Set<String> started = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
@@ -51,6 +56,7 @@ final class PlanExecutor {
     private final Set<Address> drainedHosts = new HashSet<>();
     private Optional<Throwable> fatalError = Optional.empty();
     private int handledStopRequests;
+    /** How many running steps count toward {@code parallelism}. See {@link #needsSlot}. */
     private int occupiedSlots;
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
@@ -90,12 +96,14 @@ final class PlanExecutor {
         return result();
     }
 
+    /** Starts the first steps, and returns whether any step is running. */
     private boolean start() {
         handleStopRequests();
         startReadySteps();
         return !running.isEmpty();
     }
 
+    /** Acts on new stop requests, and returns whether any step is still running. */
     private boolean isStillRunning() {
         handleStopRequests();
         return !running.isEmpty();
@@ -137,6 +145,11 @@ final class PlanExecutor {
         }
     }
 
+    /**
+     * Takes the next step that may start, and reserves a slot for it. Returns empty if no step is
+     * ready, all slots are occupied or the run is stopping. After a failure, discards the steps
+     * that are {@linkplain #isHeldBack held back}.
+     */
     private Optional<PlannedStep> takeNext() {
         Optional<PlannedStep> next =
                 occupiedSlots < parallelism && stopSignal.requestCount() == 0 && fatalError.isEmpty()
@@ -153,9 +166,9 @@ final class PlanExecutor {
     }
 
     /**
-     * Returns whether a step is skipped once another step has failed: it loses something or starts an outage. An outage
-     * on a node that this apply has already drained is allowed, because the node returns to service only after its
-     * restart.
+     * Returns whether a step must be skipped once another step has failed, because it loses
+     * something or starts an outage. An outage on a node that this apply has already drained is
+     * still allowed. Skipping that restart would leave the node out of service.
      */
     private boolean isHeldBack(PlannedStep step) {
         return step.effects().stream()
@@ -163,7 +176,11 @@ final class PlanExecutor {
                         effect.isLoss() || (effect.isDisruptive() && !drainedHosts.contains(effect.subject())));
     }
 
-    /** With a parallelism of 1, steps run strictly in turn, which keeps a simulated run deterministic. */
+    /**
+     * Returns whether a step counts toward the parallelism limit. A passive step, which only waits,
+     * normally does not. With a parallelism of 1 every step counts, which keeps a simulated run
+     * deterministic.
+     */
     private boolean needsSlot(PlannedStep step) {
         return parallelism == 1 || !step.step().isPassive();
     }
@@ -258,6 +275,10 @@ final class PlanExecutor {
         running.forEach(Thread::interrupt);
     }
 
+    /**
+     * Acts on new stop requests. The first is only announced, and running steps may finish. The
+     * second interrupts them.
+     */
     private void handleStopRequests() {
         int requests = stopSignal.requestCount();
         if (requests > 0 && handledStopRequests == 0) {

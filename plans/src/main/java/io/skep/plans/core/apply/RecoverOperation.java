@@ -45,7 +45,7 @@ import java.util.UUID;
  * </ol>
  *
  * <p>Adopted resources are stored as partially created, so the next plan refreshes them and the next apply completes
- * them. Those that are no longer in the topology are destroyed instead.
+ * them. If an adopted resource is no longer in the topology, that apply destroys it instead.
  */
 public final class RecoverOperation {
     private final OperationContext context;
@@ -71,10 +71,12 @@ public final class RecoverOperation {
      */
     public RecoveryResult run(Optional<State> salvaged, Optional<String> lineage, Topology topology)
             throws InterruptedException {
+        // List the labeled resources. The lineage is an empty string while it is unknown.
         Ownership ownership = new Ownership(
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
         List<OwnedResource> listed =
-                listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), false);
+                listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), /* reportFailures= */ false);
+        // Determine the lineage, and the state to start from.
         SortedSet<String> lineages = new TreeSet<>();
         listed.forEach(owned -> lineages.add(owned.owner().lineage()));
         if (lineages.isEmpty()
@@ -91,12 +93,13 @@ public final class RecoverOperation {
             findings.add("-lineage was not used, because the state has resources under the lineage " + initial.lineage()
                     + ". To recover the other one, run the command in a directory or workspace without a state.");
         }
+        // Adopt what was listed, then what a refresh finds, then what a second listing adds.
         State withListed = adoptListed(listed, initial);
         RefreshSnapshot refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
         RefreshView view =
                 new RefreshView(context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observed());
         State withDesired = adoptObserved(refresh, topology, withListed, view);
-        State recovered = adoptListed(listOwned(view, true), withDesired);
+        State recovered = adoptListed(listOwned(view, /* reportFailures= */ true), withDesired);
         initial.resources().keySet().forEach(address -> reportIfMissing(address, observedState(refresh, address)));
         return new RecoveryResult(recovered, adopted, findings);
     }
@@ -112,7 +115,11 @@ public final class RecoverOperation {
         return state.isNeverApplied() && !lineages.isEmpty() && !lineages.contains(state.lineage());
     }
 
-    /** Reads the topology's hosts for labels. Those of a driver that lists nothing, such as {@code generic}, are known only so. */
+    /**
+     * Connects to the topology's hosts, and returns the lineages in the labels found there. For a
+     * driver that cannot list its hosts, such as {@code generic}, this is the only way to find the
+     * lineage.
+     */
     private List<String> lineagesOnHosts(Topology topology, State empty) throws InterruptedException {
         Refresher refresher = new Refresher(context);
         ReadContext view =
@@ -182,6 +189,10 @@ public final class RecoverOperation {
         return refresh.observed().getOrDefault(address, new Observed.Unreachable("it was not refreshed"));
     }
 
+    /**
+     * Adopts the topology's resources that the refresh found, and reports those that it did not
+     * find. Skips the resources that the salvaged state already had.
+     */
     private State adoptObserved(RefreshSnapshot refresh, Topology topology, State state, RefreshView view) {
         State result = state;
         for (Resource desired : topology.resources().values()) {
@@ -232,7 +243,7 @@ public final class RecoverOperation {
 
     private static ResourceState partiallyCreated(
             Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
-        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.CREATING, 0);
+        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.CREATING, /* pendingSerial= */ 0);
     }
 
     /** Returns the spec without the attributes that stay unknown until other resources are refreshed. */

@@ -73,9 +73,10 @@ final class StalePlanCheck {
     /**
      * Checks that the refresh observed every resource as it was at plan time.
      *
-     * <p>A resource that the plan creates is allowed to differ, because hosts finish booting and the detached commands
-     * of a killed run keep running, and its steps handle that. Such a resource makes the plan stale only if an object
-     * that this state does not own has taken its name.
+     * <p>A resource that the plan creates is allowed to differ. For example, a host that a killed
+     * run created may have finished booting since, or that run's commands may have kept running on
+     * it. The steps that create the resource handle this. Such a resource makes the plan stale only
+     * if an object that this state does not own has taken its name.
      */
     void checkObservations(State state, SortedMap<Address, Observed> observed) {
         Set<Address> created = plan.changes().stream()
@@ -88,6 +89,8 @@ final class StalePlanCheck {
             if (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign)) {
                 return;
             }
+            // A plan created with -refresh=false assumed the stored state, so compare with that
+            // instead.
             ResourceState assumed =
                     plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
             boolean unchanged = assumed == null
@@ -146,6 +149,8 @@ final class StalePlanCheck {
             return false;
         }
         Entries storedOutputs = stored.outputs();
+        // A provider's resource keeps its whole object in the outputs, so only the outputs are
+        // compared.
         if (types.of(stored.address()) instanceof Deciding) {
             return ObservedFingerprint.of(observed, digests)
                     .equals(ObservedFingerprint.of(new Observed.Present(values, storedOutputs), digests));
@@ -193,6 +198,8 @@ final class StalePlanCheck {
     private boolean hasSameSecrets(Value value, DeferredValues deferredValues) {
         return switch (value) {
             case Masked secret ->
+                // A secret that ignore_changes has kept is expected to differ from its expression's
+                // present value.
                 IgnoreChanges.isOutdated(secret)
                         // A secret whose expression also reads a result of the apply cannot be computed yet, so it
                         // counts as unchanged.

@@ -20,7 +20,15 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** The {@link io.skep.plans.apply.ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
+/**
+ * The {@link io.skep.plans.apply.ApplyContext} of one running step. Every secret that it reveals to
+ * the step is registered for redaction.
+ *
+ * @param revealed collects the secrets that steps were given, which are then redacted from the
+ *     steps' outputs
+ * @param plannedStepId the step's ID in the plan, which progress events carry
+ * @param detachedId supplies {@link #stepId}, the separate ID for the step's detached commands
+ */
 record StepContext(
         RefreshView view,
         Redactor revealed,

@@ -47,7 +47,11 @@ final class StepRunner {
     private final DeferredConditions conditions;
     private final Redactor redactor;
 
-    /** Only a secret that a step was given can be in its outputs. Any other would match by chance, and corrupt them. */
+    /**
+     * Redacts a step's outputs before they are stored. Unlike {@link #redactor}, it knows only the
+     * secrets that steps were given. Any other secret could match an output only by chance, and
+     * redacting that match would corrupt the output.
+     */
     private final Redactor revealed;
 
     private final StoredJson json;
@@ -106,9 +110,12 @@ final class StepRunner {
             }
             begin(planned);
             Entries outputs = runWithRetries(planned);
-            // A provider's outputs have their own marks, and a placeholder in one would reach its dependents.
+            // The outputs of a provider's resource are not redacted. Their secrets are already
+            // marked as sensitive, and a redaction placeholder would be passed on to the resources
+            // that use the output.
             finish(planned, Deciding.hasObject(outputs) ? outputs : revealed.redact(outputs), start);
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
+                // The resource may have given a host a new address, as an Elastic IP does.
                 new BoundAddresses(view, journal).follow(planned.step().address());
                 conditions.checkPostconditions(planned.step().address());
             }
@@ -178,7 +185,14 @@ final class StepRunner {
         }
     }
 
-    /** A step that disrupts must not rely on an earlier reading, and what it or a failed step has changed may be on any host. */
+    /**
+     * Runs the step once, and discards the cached reads of the hosts where they could mislead.
+     *
+     * <p>Only a step that changes just its own host, and declares no effects, may use the cache.
+     * Any other step may disrupt something or change any host, so the cache is discarded before and
+     * after it. The cache is also discarded after a failure, because it is then unknown what has
+     * changed.
+     */
     private Entries attempt(PlannedStep planned, StepContext context) throws RemoteException, InterruptedException {
         Step step = planned.step();
         boolean sharesReadings = step.changesOnlyItsHost() && planned.effects().isEmpty();

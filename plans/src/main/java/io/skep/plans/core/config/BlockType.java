@@ -53,9 +53,13 @@ public interface BlockType {
     }
 
     /**
-     * Returns the address that a resource's block instance has if it is of this type. The resource may be in the state only.
+     * Returns the address of the block instance that declares a resource, or empty if blocks of
+     * this type do not declare that kind of resource. For example, {@code engine.web["a"]} belongs
+     * to {@code host.web["a"]}. The resource may be in the state only, and no longer in the
+     * topology.
      *
-     * @param block the block that asks; only a type whose resources do not carry the block's label needs it
+     * @param block the candidate block. Only a type whose resources do not carry the block's label
+     *     needs it.
      */
     default Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
         return kinds().contains(resource.kind())
@@ -63,7 +67,10 @@ public interface BlockType {
                 : Optional.empty();
     }
 
-    /** Returns whether one of a block's resources is what {@code prevent_destroy} is about, and not a part that serves it. */
+    /**
+     * Returns whether a resource is its block's main one, which {@code prevent_destroy} is meant to
+     * protect. The block's other resources only support the main one.
+     */
     default boolean isMain(Address resource) {
         return resource.is(kind());
     }
@@ -78,7 +85,10 @@ public interface BlockType {
         return kind.equals(kind()) ? List.of(attributePath) : List.of();
     }
 
-    /** A block whose {@code ignore_changes} names fields of the resources that it generates, and not its own attributes. */
+    /**
+     * A block type that generates resources. Its {@code ignore_changes} names fields of those
+     * resources, instead of the block's own attributes.
+     */
     interface Generating {
         /**
          * Returns the paths that the entries of {@code ignore_changes} stand for in each resource, in the form of {@link
@@ -88,9 +98,12 @@ public interface BlockType {
                 EvaluatedBlock block, List<Resource> resources, List<List<String>> entries, SourceRange range);
     }
 
-    /** A block whose parts expressions can name by section and key, as in {@code stack.shop.services.web}. */
+    /**
+     * A block type with parts that expressions can refer to. In {@code stack.shop.services.web},
+     * {@code services} is a section and {@code web} is the key of a part.
+     */
     interface Composite {
-        /** Returns the sections, by the kind of what they hold. */
+        /** Returns the section names, keyed by the resource kind of each section's parts. */
         Map<String, String> sections();
 
         /**
@@ -120,7 +133,10 @@ public interface BlockType {
         return outputs();
     }
 
-    /** Returns what is certain about an output before it is known. */
+    /**
+     * Returns what is certain about an output before its value is known, such as its type. By
+     * default, {@code port} is a number and every other output is a string.
+     */
     default Outline outline(String output) {
         return Outline.like(output.equals("port") ? Values.number(0) : Values.text(""));
     }
@@ -130,7 +146,11 @@ public interface BlockType {
         return false;
     }
 
-    /** Returns whether a top-level attribute or block names resources by referring to them, so that it needs the references and not their values. */
+    /**
+     * Returns whether a top-level attribute or nested block identifies resources by referring to
+     * them. Its references are then kept, instead of being replaced with the values that the plan
+     * knows.
+     */
     default boolean keepsReferences(String name) {
         return false;
     }
@@ -147,8 +167,9 @@ public interface BlockType {
     List<Resource> resources(EvaluatedBlock block);
 
     /**
-     * Returns whether a top-level attribute or block may hold sensitive values that no resource receives unchanged. The
-     * block type must then keep whatever it derives from them sensitive. See {@link SensitiveAttributes}.
+     * Returns whether the block type derives other values from a top-level attribute or nested
+     * block, instead of passing it to a resource unchanged. {@link SensitiveAttributes} then leaves
+     * the secrets in it alone, and the block type must keep the derived values sensitive itself.
      */
     default boolean consumesSensitive(String attribute) {
         return false;

@@ -14,19 +14,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The parts of a topology that control how resources change: lifecycles, moves, removals, imports and checks.
- * Immutable. An address without a key applies to all instances of its block.
+ * The parts of a topology that control how resources change: lifecycles, moves, removals, imports
+ * and checks. Immutable. An address without a key applies to all instances of its block.
  *
  * @param lifecycles the lifecycle of each resource that has one
- * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
- * @param blocks the blocks that set {@code prevent_destroy} or {@code destroy = false}, or generate resources, and the providers'
- *     blocks without instances. A resource belongs to the first block that claims it.
+ * @param outputPreconditions the preconditions of outputs, each named after its output
+ * @param blocks three sorts of block: those that set {@code prevent_destroy} or {@code destroy =
+ *     false}, those that generate resources, and providers' blocks that have no instances. A
+ *     resource belongs to the first block that claims it.
  * @param generators for each generated resource, the block instance that declares it
- * @param formerMoves the {@code moved} blocks of modules, kept for module instances that the topology no longer
- *     declares. No move takes place in such an instance, so its resources keep their old addresses. These moves lead
- *     from an old address to the renamed block, whose {@code prevent_destroy} still applies.
- * @param moduleInputs the arguments of each instance of a shipped module, by its path, as a plan may show them
+ * @param formerMoves the {@code moved} blocks of modules, for module instances that the topology no
+ *     longer declares. Suppose that a module renames a block with {@code prevent_destroy}, and the
+ *     user drops an instance of the module in the same change. No move takes place in that
+ *     instance, so its resource keeps the old address. These moves lead from that address to the
+ *     renamed block, so that the protection still applies.
+ * @param moduleInputs the arguments of each instance of a module that ships with skep, keyed by the
+ *     instance's path, in a form that a plan may show
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -59,7 +63,7 @@ public record Directives(
         generators = Collections.unmodifiableSortedMap(new TreeMap<>(generators));
     }
 
-    /** Creates directives that protect only the resources that have a lifecycle. */
+    /** Creates directives without blocks, generators, provisioners, former moves or module inputs. */
     public Directives(
             SortedMap<Address, Lifecycle> lifecycles,
             List<Move> moves,
@@ -88,10 +92,12 @@ public record Directives(
     public record Move(Address from, Address to, String location) {}
 
     /**
-     * A {@code moved} block in any instance of a module. It moves nothing, but says which block now stands for an object.
+     * A module's {@code moved} block that is kept only to find the block that an old address now
+     * belongs to. It moves nothing. See {@link Directives#formerMoves}.
      *
-     * @param module the module. Where a key is missing, it stands for every instance.
-     * @param move has addresses relative to that module
+     * @param module the module's address. Without a key, it stands for every instance of the
+     *     module.
+     * @param move the move, with addresses relative to that module
      */
     public record FormerMove(Address module, Move move) {}
 
@@ -106,20 +112,32 @@ public record Directives(
      * its resource type.
      */
     public record Import(String id, boolean isSensitive, String location) {
-        /** Starts an ID that stands for the identity of a provider's object. The attributes follow in JSON. */
+        /**
+         * The prefix of the ID of an import that gives {@code identity} instead of {@code id}. The
+         * identity's attributes follow as JSON.
+         */
         public static final String IDENTITY = "identity=";
 
         public Import(String id, String location) {
-            this(id, false, location);
+            this(id, /* isSensitive= */ false, location);
         }
 
-        /** Returns the ID as plans and messages give it. A password is imported by its value. */
+        /**
+         * Returns the ID for plans and messages, or a placeholder if the ID is sensitive. It can
+         * be, because the import ID of a resource such as {@code random_password} is the password
+         * itself.
+         */
         public String shownId() {
             return isSensitive ? "(sensitive value)" : id;
         }
     }
 
-    /** A {@code provisioner} of a block. skep runs none, so it refuses a change for which Terraform would. */
+    /**
+     * A {@code provisioner} in a provider's resource block. skep cannot run provisioners, so it
+     * refuses any change that would make Terraform run this one.
+     *
+     * @param atDestroy whether the provisioner has {@code when = destroy}
+     */
     public record Provisioner(Address block, boolean atDestroy, SourceRange range) {}
 
     /** A {@code check} block. A failed assertion is reported but does not stop the operation. */

@@ -25,15 +25,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Guarantees that a block type cannot silently drop the mark of a sensitive value. Every secret in a block must arrive in one of
- * the block's resources as a secret. If it does not, or if it is a reference or ends up in an output, the block gets the plain
- * value, the user a warning, and the resources list the value in {@link ClearSecrets} so that no command prints it.
+ * Creates a block's resources, and makes sure that no sensitive value silently loses its mark on
+ * the way.
+ *
+ * <p>Normally each secret in the block arrives, still marked, in the spec of one of its resources.
+ * A secret is revealed instead if the block type drops the mark, if the attribute is a reference to
+ * a resource, or if the state needs the value in clear, as it does an output. In those cases:
+ *
+ * <ul>
+ * <li>the block type is given the plain value;
+ * <li>the user gets a warning;
+ * <li>the resources list the value in {@link ClearSecrets}, so that no command prints it.
+ * </ul>
  */
 public final class SensitiveAttributes {
     private final BlockType type;
     private final EvaluatedBlock block;
 
-    /** By identity, because two attributes may hold equal secrets of which only one arrives. */
+    /**
+     * The secrets that were found in the resources' specs. They are compared by identity, because
+     * two attributes may hold equal secrets of which only one arrives.
+     */
     private final Set<Value> arrived = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Set<String> revealedPaths = new TreeSet<>();
@@ -51,6 +63,10 @@ public final class SensitiveAttributes {
                 : new SensitiveAttributes(type, block).resources();
     }
 
+    /**
+     * Creates the resources once, to see which secrets arrive in them. If some do not, reveals
+     * those secrets and creates the resources again.
+     */
     private List<Resource> resources() {
         Entries body = revealStored("", type.schema(), block.body());
         Diagnostics diagnostics = new Diagnostics();
@@ -73,7 +89,9 @@ public final class SensitiveAttributes {
 
     private List<Resource> produce(Entries body, Diagnostics diagnostics) {
         List<Resource> resources = type.resources(block.withBody(body).withDiagnostics(diagnostics));
-        // A block with several resources may have copied the value to another one too.
+        // Secrets are restored only if there is a single resource. With several, the block type may
+        // also have copied the plain value elsewhere, and restoring one copy would suppress the
+        // warning about the other.
         return resources.size() == 1
                 ? List.of(resources.getFirst().withSpec((Entries)
                         restore(resources.getFirst().spec(), body)))
@@ -100,7 +118,10 @@ public final class SensitiveAttributes {
         }
     }
 
-    /** Reveals the references, and what the block type says that it stores in clear. */
+    /**
+     * Reveals the attributes that refer to resources, and those that the block type stores in
+     * clear.
+     */
     private Entries revealStored(String prefix, Schema schema, Entries body) {
         TreeMap<String, Value> values = new TreeMap<>(body.entries());
         values.replaceAll((name, value) -> {
@@ -112,7 +133,8 @@ public final class SensitiveAttributes {
             Type given = schema.attribute(name).map(Attribute::type).orElse(new Type.Anything());
             boolean isReference =
                     (given instanceof Type.ListOf list ? list.element() : given) instanceof Type.Reference;
-            // The names of resources and a field's choices are public, so hiding one would give it away.
+            // A resource's name, or one of a field's fixed choices, is not hidden from output. Such
+            // words appear in public places, where masking them would show which one is the secret.
             return isReference || type.storesInClear(path)
                     ? reveal(path, value, !isReference && !(given instanceof Type.OneOf))
                     : value;
@@ -136,9 +158,12 @@ public final class SensitiveAttributes {
         return new Entries(labelled);
     }
 
+    /**
+     * Reveals the secrets in a value that did not arrive in any resource, or that become an output.
+     */
     private Value revealDropped(String path, Value value) {
         if (value instanceof Secret) {
-            return arrived.contains(value) && !type.outputs().contains(path) ? value : reveal(path, value, true);
+            return arrived.contains(value) && !type.outputs().contains(path) ? value : reveal(path, value, /* hides= */ true);
         } else if (value instanceof Entries(var entries)) {
             TreeMap<String, Value> values = new TreeMap<>(entries);
             values.replaceAll((name, inner) -> revealDropped(path + "." + name, inner));
@@ -151,6 +176,11 @@ public final class SensitiveAttributes {
         return value;
     }
 
+    /**
+     * Returns the plain value, and records its path for a warning if it held a secret.
+     *
+     * @param hides whether commands must still hide the secret's text in their output
+     */
     private Value reveal(String path, Value value, boolean hides) {
         OpaqueValues.leaves(value).forEach(leaf -> {
             if (leaf instanceof Secret secret && !(secret.inner() instanceof Value.Nothing)) {
@@ -174,6 +204,10 @@ public final class SensitiveAttributes {
         return new Entries(restored);
     }
 
+    /**
+     * Adds the secrets in a value to {@link #arrived}, along with the secrets that they were
+     * computed from.
+     */
     private void collect(Value value) {
         OpaqueValues.leaves(value).forEach(leaf -> {
             if (leaf instanceof Secret secret && arrived.add(secret)) {

@@ -13,13 +13,16 @@ import java.util.function.UnaryOperator;
 /**
  * An evaluated topology: the desired state of all resources. Immutable.
  *
- * @param name the name that resources created for this topology are tagged with; the directory's name unless {@code
- *     skep { name = "..." }} sets one
+ * @param name the name that resources created for this topology are tagged with; the directory's
+ *     name unless {@code skep { name = "..." }} sets one
  * @param outputs the values of the {@code output} blocks
- * @param sources the source text by file name; together with {@code variables}, which holds the non-sensitive
- *     variables, it reproduces this topology
+ * @param sources the source text by file name. The sources and the variables together reproduce
+ *     this topology.
+ * @param variables the values of the non-sensitive variables
  * @param digest the hex-encoded SHA-256 digest of the sources and variables
  * @param directives the lifecycles, moves, removals, imports and checks
+ * @param evaluation which blocks could not be evaluated yet, and the means to evaluate the topology
+ *     again once the plan knows more values
  */
 public record Topology(
         String name,
@@ -31,7 +34,7 @@ public record Topology(
         Directives directives,
         EvaluationStatus evaluation) {
 
-    /** Creates a topology that depends on no planned value. */
+    /** Creates a fully evaluated topology, which the planner never needs to evaluate again. */
     public Topology(
             String name,
             SortedMap<Address, Resource> resources,
@@ -81,7 +84,12 @@ public record Topology(
                 values -> evaluation.reevaluateWith(values).map(change)));
     }
 
-    /** Returns the topology as it evaluates with these values of its resources. */
+    /**
+     * Evaluates the topology again with what the plan knows so far, or returns this topology if the
+     * result would be the same.
+     *
+     * @param values resolves references to resources to their planned values
+     */
     public Topology evaluatedWith(UnaryOperator<Value> values) {
         return evaluation.holdsFor(values) ? this : evaluation.reevaluateWith(values);
     }

@@ -26,6 +26,7 @@ public record UnsetVariable(String name, SourceRange declaration) {
                 .filter(variable -> !providedNames.contains(variable.getKey()))
                 .filter(variable ->
                         variable.getValue().body().attribute("default").isEmpty())
+                // Keep a variable only if each of these flags is absent or the literal false.
                 .filter(variable -> Stream.of("sensitive", "ephemeral")
                         .flatMap(name -> variable.getValue().body().attribute(name).stream())
                         .allMatch(flag -> flag.expression() instanceof Literal.Bool literal && !literal.value()))

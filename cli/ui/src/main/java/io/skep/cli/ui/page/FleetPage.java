@@ -25,12 +25,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The document that the page renders. {@code assets/types.js} describes it for the browser. It is private to the two, and
+ * The data that the server of {@code skep ui} sends to the browser, which renders it. {@code
+ * assets/types.js} describes the same structure for the browser's code. The format is internal, and
  * may change in any release.
  *
  * @param invocation how a command for this topology and workspace starts
- * @param loading whether the first reads are still running, so that having no problems does not yet mean healthy
- * @param sources how current each part is
+ * @param loading whether the first reads are still running, so that having no problems does not yet
+ *     mean healthy
+ * @param sources how current each source of data is, by its name, such as {@code swarm}
+ * @param operation the run that holds the state's lock, unless its process has died
+ * @param hostsWithUnknownVolumes the names of the hosts whose volumes could not be listed
  */
 public record FleetPage(
         String topology,
@@ -56,16 +60,23 @@ public record FleetPage(
         }
     }
 
+    /**
+     * Whether a source is being read. The expensive reads are {@code PAUSED} while another process
+     * changes the cluster. Only doctor's checks can be turned {@code OFF}.
+     */
     enum Polling {
         ON,
         PAUSED,
         OFF
     }
 
-    /** The managers, and how many more of them may fail. */
+    /**
+     * The number of managers, how many are reachable, and how many more may fail before the quorum
+     * is lost.
+     */
     record QuorumRow(long managers, long reachable, long margin) {}
 
-    /** The address use of one subnet. */
+    /** How many of one subnet's IP addresses are in use. */
     record NetworkRow(String name, String subnet, long used, long capacity, Tone tone) {
         static NetworkRow of(SubnetUsage usage, ClusterHealth health) {
             return new NetworkRow(

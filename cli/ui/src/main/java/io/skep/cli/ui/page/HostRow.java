@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param id the resource address, or the ID of an unmanaged node
  * @param alias the host's own name, such as its hostname, if that differs from its name in the topology
  * @param role {@code leader}, {@code manager} or {@code worker}; empty outside a swarm
+ * @param engine the version of Docker Engine
  * @param reason why the host is in this condition, if that is known
  */
 record HostRow(
@@ -75,18 +76,21 @@ record HostRow(
         return new HostRow(
                 node.id(),
                 node.hostname(),
-                "",
+                /* alias= */ "",
                 node.address(),
-                "",
+                /* driver= */ "",
                 node.role(),
                 node.engineVersion(),
                 node.isUp() ? "unmanaged" : "down",
                 Tone.of(health, Problem.SubjectKind.NODE, node.id()).orElse(Tone.IDLE),
-                "",
+                /* reason= */ "",
                 Optional.ofNullable(details.get(node.id())));
     }
 
-    /** Prefers the refreshed output, unless an apply has run since the refresh. */
+    /**
+     * Returns an output of a resource, or an empty string. The value comes from the last refresh. If that refresh has
+     * no value, or an apply has run since, the value comes from the state.
+     */
     private static String output(HealthInputs inputs, Address address, String name) {
         return inputs.cluster()
                 .filter(cluster -> cluster.state().serial() == inputs.state().serial())

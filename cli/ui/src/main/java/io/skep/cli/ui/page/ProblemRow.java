@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A problem, once for all the hosts that have it.
+ * A problem as the page lists it. Hosts that have the same problem share one row.
  *
- * @param view the view of the page that has the details; empty if none has
+ * @param check the name of the check that found the problem
+ * @param view the page's view that shows the details, such as {@code hosts}; empty if there is no
+ *     such view
  * @param subjects the IDs of the hosts, or the name of the service or other subject
  */
 record ProblemRow(
@@ -27,9 +29,9 @@ record ProblemRow(
     record StepRow(String text, String command) {
         static StepRow of(NextStep step, String invocation) {
             return switch (step) {
-                case NextStep.RunSkep _ -> new StepRow("", NextStepFormat.line(step, invocation));
+                case NextStep.RunSkep _ -> new StepRow(/* text= */ "", NextStepFormat.line(step, invocation));
                 case NextStep.RunOnHost(String host, String command) -> new StepRow("On " + host + ":", command);
-                case NextStep.Manual(String instruction) -> new StepRow(instruction, "");
+                case NextStep.Manual(String instruction) -> new StepRow(instruction, /* command= */ "");
             };
         }
     }
@@ -57,6 +59,8 @@ record ProblemRow(
                         "The topology has an error, so the page uses the last valid version and cannot redact newer secrets",
                         error,
                         "validate")));
+        // Hosts' problems are grouped by severity and message. A problem without a host is its own
+        // grouping key.
         return problems.stream()
                 .collect(Collectors.groupingBy(
                         problem -> problem.host().isEmpty()
@@ -70,6 +74,10 @@ record ProblemRow(
                 .toList();
     }
 
+    /**
+     * Returns a problem for one of the page's own reads that failed. {@code command} is the skep
+     * command to suggest.
+     */
     private static Problem ofRead(Severity severity, String message, String error, String... command) {
         return new Problem(severity, "page", Problem.Subject.TOPOLOGY, message, error, List.of(NextStep.skep(command)));
     }

@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
  *
  * @param update the engine's state for the current or last update; empty if there is none
  * @param tasks the unfinished tasks, and the failed ones of the task history
+ * @param stack the name of the service's stack, or an empty string
+ * @param definition the settings of the running service
+ * @param obstacles one row for each node while a task waits for a node; otherwise empty
  */
 record ServiceRow(
         String name,
@@ -62,10 +65,19 @@ record ServiceRow(
         }
     }
 
-    /** Why a node cannot take a waiting task. {@code hostId} is that of its {@link HostRow}. */
+    /**
+     * Why a node cannot take a waiting task. {@code hostId} is the ID of the node's {@link
+     * HostRow}.
+     */
     record ObstacleRow(String hostId, String reason) {}
 
-    /** A task. {@code hostId} is empty if its node is not in the state. */
+    /**
+     * A task of the service.
+     *
+     * @param hostId the ID of the host's {@link HostRow}; empty if the task's node is not in the
+     *     state
+     * @param current false once Swarm wants the task shut down or removed
+     */
     record TaskRow(
             String name,
             String host,

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A volume of one host, or a cluster volume.
  *
- * @param kind {@code local}, {@code declared}, {@code external} if only its mount is on the host, or {@code cluster}
- * @param hostIds the host that has it or, for a cluster volume, those whose tasks use it
+ * @param kind {@code local}, {@code declared}, {@code cluster}, or {@code external} for a volume
+ *     that the host only mounts, such as an NFS share
+ * @param hostIds the host that has the volume. For a cluster volume, the hosts whose tasks use it.
  * @param services the services that mount a volume of this name, on any host
  * @param backup empty unless the volume is declared with backups
- * @param drill empty unless those have a drill
+ * @param drill empty unless the backups have a drill, which is a test restore
  */
 record VolumeRow(
         String name,
@@ -41,7 +42,12 @@ record VolumeRow(
 
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
 
-    /** @param text what there is to say besides the time of the last good backup or drill */
+    /**
+     * The table cell for a volume's backups, or for its drills.
+     *
+     * @param lastGood the time of the last successful backup or drill
+     * @param text a status to show beside that time, such as {@code late}; may be empty
+     */
     record BackupCell(Optional<Instant> lastGood, String text, Tone tone) {
         static BackupCell of(TimerHealth timer) {
             String trouble = timer.record().isEmpty()
@@ -76,6 +82,8 @@ record VolumeRow(
                 return isOfType("cluster")
                         && (source.equals(volume.name()) || source.equals("group:" + volume.group()));
             }
+            // A source may be a template, such as data-{{.Task.Slot}}. Each placeholder then
+            // matches any text.
             return isOfType("volume")
                     && (source.contains("{{")
                             ? volume.name()
@@ -101,6 +109,10 @@ record VolumeRow(
         }
     }
 
+    /**
+     * Returns one row for each volume and host. Merges the volumes that the engines listed, those
+     * that running tasks mount, and those that are declared.
+     */
     static List<VolumeRow> list(List<ListedVolume> listed, Optional<SwarmOverview> swarm, List<VolumeHealth> declared) {
         List<VolumeUse> uses = swarm.map(VolumeRow::uses).orElse(List.of());
         Map<String, ListedVolume> volumes = new TreeMap<>();
@@ -122,6 +134,10 @@ record VolumeRow(
                 .toList();
     }
 
+    /**
+     * Returns this row with the status and backups of a declared volume, or unchanged if the volume
+     * is not declared.
+     */
     private VolumeRow with(@Nullable VolumeHealth declared) {
         if (declared == null) {
             return this;
@@ -152,6 +168,7 @@ record VolumeRow(
     }
 
     private static VolumeRow of(ListedVolume volume, List<VolumeUse> uses) {
+        // The hosts that run a task of a service that mounts a volume of this name.
         List<Address> users = uses.stream()
                 .flatMap(use -> use.hosts().stream())
                 .distinct()

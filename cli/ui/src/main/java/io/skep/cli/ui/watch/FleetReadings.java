@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The latest reading of each source.
+ * The latest reading of each source that {@link FleetWatcher} polls for the page.
  *
- * @param swarm its value is empty if there is no swarm
+ * @param swarm what one manager reports; a successful read gives an empty {@code Optional} if there
+ *     is no swarm
+ * @param hosts the refresh of every resource
+ * @param doctor the problems that the checks of {@code skep doctor} found
  * @param doctorEnabled whether {@code doctor} runs at all
  */
 public record FleetReadings(
@@ -30,9 +33,13 @@ public record FleetReadings(
         return swarm.value().flatMap(overview -> overview);
     }
 
-    /** Judges the readings. Until the state has been read, it counts as empty. */
+    /**
+     * Derives the cluster's health from the readings. A state that has not been read yet counts as
+     * empty.
+     */
     public ClusterHealth judge(Instant now) {
-        // The hosts are read more often than doctor runs, so their reading says which are reachable.
+        // Drop doctor's findings about unreachable hosts. The hosts are read more often than doctor
+        // runs, so that reading is more current.
         List<Problem> findings = doctor.value().orElse(List.of()).stream()
                 .filter(finding -> !finding.check().equals("reach"))
                 .toList();

@@ -29,12 +29,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Keeps the readings of one fleet current for all open pages. It reads only while a page asks, takes no lock and changes
- * nothing. Thread-safe.
+ * Polls the state and the cluster of one topology for {@code skep ui}, and shares the readings
+ * among all open pages. It reads only while a page keeps calling {@link #poll}, takes no lock and
+ * changes nothing. Thread-safe.
  */
 public final class FleetWatcher implements AutoCloseable {
 
-    /** A change in the swarm makes doctor run early, but no sooner than this many intervals after its last run. */
+    /**
+     * A change in the swarm makes doctor run early, but no sooner than this many {@code live}
+     * intervals after its last run.
+     */
     private static final int DOCTOR_PAUSE_INTERVALS = 6;
 
     /**
@@ -117,7 +121,9 @@ public final class FleetWatcher implements AutoCloseable {
                     access, stored.state(), stored.loaded().topology().orElseThrow());
             return SwarmOverview.read(access.readContext(), lastManager);
         });
-        // During an apply, a refresh would compete with it and report its work as drift.
+        // The expensive reads follow. They wait for the first read of the swarm. They also pause
+        // during an apply, because a refresh would compete with the apply and report its work as
+        // drift.
         if (stored.isChanging() || !readings.swarm().isKnown()) {
             return;
         }
@@ -143,7 +149,11 @@ public final class FleetWatcher implements AutoCloseable {
         }
     }
 
-    /** Returns what the cheap reads know about the hosts. When it changes, the expensive reads are outdated. */
+    /**
+     * Returns a summary of the cheap reads, which are those of the state and the swarm. When the
+     * summary changes, the last refresh and doctor's last findings are outdated, so their pollers
+     * read again early.
+     */
     private static Object trigger(StateReading stored, FleetReadings readings) {
         return List.of(
                 stored.state().serial(),

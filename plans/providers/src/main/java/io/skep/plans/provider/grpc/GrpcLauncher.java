@@ -16,7 +16,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts providers, and caches their schemas. */
+/**
+ * Starts Terraform providers as plugin processes that skep calls over gRPC. Each provider's schema
+ * is cached on disk, so opening a provider with a cached schema starts no process.
+ */
 public final class GrpcLauncher implements ProviderLauncher {
     static {
         System.setProperty("msgpack.universal-buffer", "true");
@@ -43,7 +46,10 @@ public final class GrpcLauncher implements ProviderLauncher {
         private final PluginSchema schema;
         private final Deque<PluginChannel> channels = new ArrayDeque<>();
 
-        /** The process that was started to read the schema. The first configuration reuses it. */
+        /**
+         * The channel to the process that was started to read the schema. The first call of {@link
+         * #start} reuses it.
+         */
         private Optional<PluginChannel> unused = Optional.empty();
 
         GrpcPlugin(Program program) throws RemoteException, InterruptedException {
@@ -81,10 +87,10 @@ public final class GrpcLauncher implements ProviderLauncher {
 
         private ProtoMessage requestSchema(PluginChannel channel) throws RemoteException, InterruptedException {
             ProtoMessage response = channel.call("GetSchema", "GetProviderSchema", ProtoMessage.EMPTY);
-            List<String> errors = GrpcProvider.messages(program, response.messages(/* diagnostics */ 4), false);
+            List<String> errors = GrpcProvider.messages(program, response.messages(/* diagnostics */ 4), /* warnings= */ false);
             if (!errors.isEmpty()) {
                 throw new RemoteException(
-                        "the provider " + program.name() + " has no valid schema: " + String.join("; ", errors), false);
+                        "the provider " + program.name() + " has no valid schema: " + String.join("; ", errors), /* retryable= */ false);
             }
             return response;
         }
@@ -108,6 +114,8 @@ public final class GrpcLauncher implements ProviderLauncher {
         @Override
         public synchronized ProviderClient start() throws RemoteException, InterruptedException {
             PluginChannel channel = unused.isPresent() ? unused.get() : connect();
+            // Some providers work only after their process has been asked for its schema, even if
+            // skep has it cached.
             if (unused.isEmpty() && !schema.isOptional()) {
                 requestSchema(channel);
             }

@@ -31,8 +31,12 @@ import java.util.stream.Collectors;
  */
 final class PluginProcess {
     /**
-     * Starts the provider with SIGINT ignored, because Ctrl-C goes to the whole process group and a provider must
-     * finish its calls.
+     * The shell script that runs the provider, whose path is {@code $0}.
+     *
+     * <p>The script ignores SIGINT, because Ctrl-C goes to the whole process group and a provider
+     * must finish its calls. A background subshell blocks on the standard input, a pipe from skep.
+     * When skep closes that pipe or dies, the subshell kills the provider and removes its socket
+     * directory.
      */
     private static final String WRAPPER = """
             trap '' INT
@@ -48,12 +52,19 @@ final class PluginProcess {
             exit "$status"
             """;
 
+    /**
+     * The fixed value by which a provider recognizes that it was started as a Terraform plugin. It
+     * is not a secret.
+     */
     private static final String COOKIE = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
     private static final Duration MAX_START = Duration.ofMinutes(1);
     private static final int KEPT_LINES = 8;
     private static final int MAX_LINE = 500;
 
-    /** A socket's path has room for about a hundred bytes. */
+    /**
+     * The longest temporary directory path to put the socket under, because a Unix socket's whole
+     * path is limited to about 100 bytes. With a longer one, {@code /tmp} is used.
+     */
     private static final int MAX_SOCKET_DIRECTORY = 40;
 
     private final Program program;
@@ -70,7 +81,7 @@ final class PluginProcess {
         this.program = program;
         try {
             String temporary = System.getProperty("java.io.tmpdir");
-            // Only this user can enter the directory, which stands in for TLS.
+            // Only this user can enter the new directory, so the socket in it needs no TLS.
             Path sockets = Files.createTempDirectory(
                     Path.of(temporary.length() > MAX_SOCKET_DIRECTORY ? "/tmp" : temporary), "skep");
             ProcessBuilder builder = new ProcessBuilder(
@@ -96,13 +107,16 @@ final class PluginProcess {
                     sockets.toString()));
             process = builder.start();
         } catch (IOException e) {
-            throw new RemoteException("cannot start the provider " + program.name() + ": " + e.getMessage(), false, e);
+            throw new RemoteException("cannot start the provider " + program.name() + ": " + e.getMessage(), /* retryable= */ false, e);
         }
         drain(process.inputReader(StandardCharsets.UTF_8), firstLine::complete, () -> firstLine.complete(""));
         errorReader = drain(process.errorReader(StandardCharsets.UTF_8), this::keep, () -> {});
     }
 
-    /** An unread pipe would block the provider. */
+    /**
+     * Reads an output stream to its end on a new thread, because a full pipe would block the
+     * provider.
+     */
     private Thread drain(BufferedReader reader, Consumer<String> onLine, Runnable onEnd) {
         return Thread.ofPlatform().daemon().name("provider output").start(() -> {
             try (reader) {
@@ -115,7 +129,11 @@ final class PluginProcess {
         });
     }
 
-    /** Keeps the end of the output, or the start of a panic. Log lines may hold secrets, and explain no crash. */
+    /**
+     * Remembers a line of error output for a crash report. The last few lines are kept, or the
+     * first few of a Go panic. Log lines are dropped, because they may hold secrets and do not
+     * explain a crash.
+     */
     private synchronized void keep(String line) {
         if (line.isBlank() || line.startsWith("{") || line.matches(".*\\[(TRACE|DEBUG|INFO|WARN)].*")) {
             return;
@@ -140,10 +158,12 @@ final class PluginProcess {
             throw new RemoteException(
                             "the provider " + program.name() + " did not start within " + limit.toSeconds() + " s"
                                     + lastOutput(),
-                            false,
+                            /* retryable= */ false,
                             e)
                     .advising(TimeLimits.raise());
         }
+        // The handshake line is CORE_VERSION|PROTOCOL_VERSION|NETWORK|ADDRESS|RPC_TYPE, such as
+        // 1|6|unix|PATH|grpc.
         String[] parts = line.split("\\|", -1);
         if (parts.length >= 5 && parts[1].matches("[56]") && parts[2].equals("unix") && parts[4].equals("grpc")) {
             return new Handshake(Integer.parseInt(parts[1]), Path.of(parts[3]));
@@ -153,7 +173,7 @@ final class PluginProcess {
                                 + (line.isEmpty()
                                         ? exitReport().orElse("closed its output")
                                         : "does not speak plug-in protocol 5 or 6. It printed: " + shorten(line)),
-                        false)
+                        /* retryable= */ false)
                 .advising(NextStep.manual(
                         "Check that the package is for this operating system and processor, or try another version."));
     }
@@ -185,7 +205,10 @@ final class PluginProcess {
         return process.isAlive();
     }
 
-    /** Gives the process some time to exit, and then has it killed. */
+    /**
+     * Gives the process some time to exit. Then closes the wrapper's pipe, which makes the wrapper
+     * kill the provider.
+     */
     void stop(Duration grace) {
         try {
             try {

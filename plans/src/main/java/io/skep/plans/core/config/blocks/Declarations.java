@@ -59,6 +59,10 @@ public final class Declarations {
         warnAboutQuotedReferences();
     }
 
+    /**
+     * Warns about unquoted numbers that lose digits when they are read as numbers, as 1.10 becomes
+     * 1.1.
+     */
     private void warnAboutLostDigits(AttributeSyntax untyped) {
         BareNumbers.warnInUntyped(untyped.name(), untyped.expression(), diagnostics::add);
     }
@@ -182,7 +186,8 @@ public final class Declarations {
             }
             case "terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA -> providers.add(block);
             case "ephemeral" -> ephemerals.add(block);
-            // Like required_version, it only says which versions of OpenTofu may read the module.
+            // OpenTofu's language block is ignored in a Terraform file. Like required_version, it
+            // only says which versions of OpenTofu may read the module.
             case "language" -> {
                 if (!block.header().isInTerraformFile()) {
                     addRegisteredBlock(block);

@@ -48,7 +48,10 @@ public final class SkepBlockReader {
         return StateSettings.nameInWorkspace(name(directory).text(), workspace);
     }
 
-    /** Returns the topology's declared name, or else the name of its directory. */
+    /**
+     * Returns the topology's declared name, or else the name of its directory. Also reports unknown
+     * or invalid attributes of the {@code skep} block.
+     */
     public StateSettings.BareName name(Path directory) {
         skepBlocks.forEach(block -> AllowedNames.check(
                 block,

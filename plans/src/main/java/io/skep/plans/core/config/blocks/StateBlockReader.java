@@ -86,7 +86,7 @@ public final class StateBlockReader {
         block.body()
                 .attributes()
                 .forEach(attribute ->
-                        readString(attribute, false).ifPresent(text -> attributes.put(attribute.name(), text)));
+                        readString(attribute, /* mustBeSensitive= */ false).ifPresent(text -> attributes.put(attribute.name(), text)));
         return new StateSettings.BackendConfig(block.type(), attributes);
     }
 
@@ -102,7 +102,10 @@ public final class StateBlockReader {
         return new Encryption(readKey(block), fallbacks, enforced);
     }
 
-    /** An invalid value is only a warning, because released versions accept it. */
+    /**
+     * Reads {@code enforced}. A value that is not a boolean is only a warning, because earlier
+     * releases accepted one and those topologies must keep loading.
+     */
     private Optional<Boolean> readEnforced(AttributeSyntax attribute) {
         Optional<Value> value = evaluate(attribute)
                 .map(OpaqueValues::reveal)
@@ -130,8 +133,8 @@ public final class StateBlockReader {
 
     private Optional<StateSettings.KeySource> readKeyAttribute(AttributeSyntax attribute) {
         return switch (attribute.name()) {
-            case "passphrase" -> readString(attribute, true).map(StateSettings.KeySource.Passphrase::new);
-            case "passphrase_file" -> readString(attribute, false).map(StateSettings.KeySource.PassphraseFile::new);
+            case "passphrase" -> readString(attribute, /* mustBeSensitive= */ true).map(StateSettings.KeySource.Passphrase::new);
+            case "passphrase_file" -> readString(attribute, /* mustBeSensitive= */ false).map(StateSettings.KeySource.PassphraseFile::new);
             default -> readProgram(attribute);
         };
     }
@@ -166,7 +169,8 @@ public final class StateBlockReader {
         if (value.isEmpty()) {
             return Optional.empty();
         }
-        if (value.get() instanceof Secret != mustBeSensitive) {
+        boolean isSensitive = value.get() instanceof Secret;
+        if (isSensitive != mustBeSensitive) {
             evaluation.report(
                     mustBeSensitive
                             ? Diagnostic.error(

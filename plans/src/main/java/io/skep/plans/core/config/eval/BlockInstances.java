@@ -43,7 +43,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A top-level block and its instances. The instances are evaluated lazily, on first use. */
+/**
+ * A top-level block and the instances that its {@code count} or {@code for_each} gives it. The
+ * instances are evaluated on first use, such as when another block refers to this one.
+ */
 final class BlockInstances {
 
     static final Set<String> META_ARGUMENTS = Set.of("for_each", "count", "depends_on", Acceptance.ARGUMENT);
@@ -164,7 +167,10 @@ final class BlockInstances {
         return repetition.kind(block) != Repetition.RepetitionKind.SINGLE;
     }
 
-    /** Returns the value of a reference to this block, given that of each instance. */
+    /**
+     * Combines a value for each instance into the value of a reference to the whole block: a list
+     * for {@code count}, a map for {@code for_each}, and otherwise the single value.
+     */
     Value collect(Function<BlockInstance, Entries> valueOf) {
         TreeMap<String, Value> values = new TreeMap<>();
         List<Value> items = new ArrayList<>();
@@ -201,6 +207,7 @@ final class BlockInstances {
     }
 
     private Optional<List<BlockInstance>> evaluateInstances() {
+        // The provider's schema is not available, so the block cannot be decoded.
         if (type instanceof UnloadedType) {
             return Optional.empty();
         }
@@ -212,6 +219,10 @@ final class BlockInstances {
         }
     }
 
+    /**
+     * Evaluates each instance's body, dependencies and lifecycle. Returns empty if any instance is
+     * invalid.
+     */
     private Optional<List<BlockInstance>> expand() {
         Optional<List<Repetition.Iteration>> iterations = repetition.expand(block, blockAddress(), scope.get());
         if (iterations.isEmpty()) {
@@ -236,6 +247,8 @@ final class BlockInstances {
             Optional<DecodedBody> decoded = body.find();
             diagnostics.forEach(evaluation::report);
             valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
+            // The order matters. Each narrowing below affects only the dependencies that were added
+            // before it, so those from depends_on are never dropped.
             TreeSet<Address> dependencies = new TreeSet<>(iteration.dependencies());
             decoded.filter(_ -> type.kind().equals(Kinds.HOST))
                     .ifPresent(values -> keepNamedInModules(dependencies, values));
@@ -269,9 +282,13 @@ final class BlockInstances {
     }
 
     /**
-     * Narrows the dependencies that {@code count} or {@code for_each} gives a host. If the host refers to providers'
-     * resources in modules, it drops the other such resources. With {@code count = length(module.node)}, each host
-     * would otherwise depend on the VMs of all instances of the module, so every VM would wait for every drain.
+     * Narrows the dependencies that {@code count} or {@code for_each} gives a host. If the host's
+     * values use providers' resources in other modules, only the used ones among such resources
+     * stay dependencies.
+     *
+     * <p>With {@code count = length(module.node)}, each host would otherwise depend on the VMs of
+     * all instances of the module. A change to any one VM would then wait until all of those hosts
+     * were drained.
      */
     private void keepNamedInModules(SortedSet<Address> ofRepetition, DecodedBody body) {
         Predicate<Address> isInModule = address -> !address.module().equals(location.path())
@@ -319,8 +336,10 @@ final class BlockInstances {
     }
 
     /**
-     * Returns a data source with the dependencies whose changes it awaits: those in {@code depends_on} and those that its block
-     * names. If it has conditions, it awaits all.
+     * Returns a data source with a trigger for each dependency whose changes must be applied before
+     * the data source is read. Those are the dependencies in {@code depends_on} and those that the
+     * block refers to directly. A data source with a {@code lifecycle} block, which holds its
+     * conditions, waits for all its dependencies.
      */
     private BlockInstance awaiting(BlockInstance data, SortedSet<Address> explicit) {
         Set<Address> named = references(block.body())
@@ -331,7 +350,7 @@ final class BlockInstances {
         List<Lifecycle.Trigger> triggers = data.dependencies().stream()
                 .filter(Lifecycle::canAwait)
                 .filter(address -> hasLifecycle() || explicit.contains(address) || named.contains(address.block()))
-                .map(address -> new Lifecycle.Trigger(address, ""))
+                .map(address -> new Lifecycle.Trigger(address, /* path= */ ""))
                 .toList();
         return data.withLifecycle(data.lifecycle().withTriggers(triggers), new TreeSet<>());
     }
@@ -343,6 +362,7 @@ final class BlockInstances {
                 body.blocks().stream().flatMap(nested -> references(nested.body())));
     }
 
+    /** Returns the block's title, position and hints, for the decoder's error messages. */
     private SchemaDecoder.Place place() {
         String path = type.isFromProvider() && !Kinds.isProviderResource(type.name())
                 ? type.name() + "." + block.labels().getFirst().text().split("\\.", 2)[0]
@@ -358,6 +378,10 @@ final class BlockInstances {
         return !block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty();
     }
 
+    /**
+     * Returns the body without the nested blocks that are not part of the type's schema, such as
+     * {@code lifecycle}.
+     */
     private Body ownBody() {
         if (block.body().blocks().isEmpty()) {
             return block.body();
@@ -369,8 +393,13 @@ final class BlockInstances {
     }
 
     /**
-     * Gives one of skep's own blocks what the plan knows of providers' values, so that it treats them as if they were typed. Outputs of
-     * skep's own kinds stay references for the planner: a rehearsal gives them the values of its copy.
+     * Replaces references to providers' resources with the values that the plan knows so far. One
+     * of skep's own blocks can then treat those values as if the user had written them literally.
+     *
+     * <p>Two kinds of reference are kept. One is a reference within an attribute or block that
+     * {@linkplain BlockType#keepsReferences needs references}. The other is a reference to an
+     * output of skep's own resources. The planner resolves those, so that a rehearsal can
+     * substitute the outputs of its copy of the cluster.
      */
     private Value withProvidersValues(Value value, SourceRange range) {
         if (OpaqueValues.origins(List.of(value)).stream().noneMatch(Value.Origin::isFromProvider)
@@ -391,6 +420,12 @@ final class BlockInstances {
                 : OpaqueValues.mapElements(value, part -> withProvidersValues(part, range));
     }
 
+    /**
+     * Evaluates the body of one instance, and decodes it with the type's schema.
+     *
+     * @param complete is set to false if an expression or a dynamic block cannot be evaluated
+     * @param unknown receives the range of each expression whose value has unknown parts
+     */
     private DecodedBody decode(
             Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete, Set<SourceRange> unknown) {
         DynamicBlocks dynamic = new DynamicBlocks(evaluation, type.isFromProvider());

@@ -92,6 +92,8 @@ final class DependsOn {
             return resolveModule(reference, expression);
         }
         if (reference.root().equals("var") || reference.root().equals("local") || namesPart(reference)) {
+            // Evaluate the expression only to learn which resources it refers to. Its value is not
+            // used.
             Lazy<Value> value = new Lazy<>(
                     "depends_on", expression.range(), evaluation, () -> evaluation.evaluate(item, scope.get()));
             return value.find().isPresent() ? List.copyOf(value.dependencies()) : List.of();
@@ -106,6 +108,7 @@ final class DependsOn {
             reportInvalid("There is no block type \"" + reference.root() + "\" to depend on." + hint, expression);
             return List.of();
         }
+        // A data source is named by two parts, TYPE.NAME. Any other block is named by one.
         String name = reference.names().isEmpty()
                 ? Declarations.SINGLETON_NAME
                 : String.join(
@@ -130,6 +133,10 @@ final class DependsOn {
         return resolveInstances(block, literalKey(item), expression);
     }
 
+    /**
+     * Returns whether a reference leads into a section of a composite block, as {@code
+     * stack.shop.services.web} does.
+     */
     private boolean namesPart(Reference reference) {
         return blocks.getOrDefault(reference.root(), new TreeMap<>()).values().stream()
                 .anyMatch(block -> block.type() instanceof BlockType.Composite type
@@ -138,7 +145,7 @@ final class DependsOn {
                                 .anyMatch(type.sections()::containsValue));
     }
 
-    /** Terraform allows {@code resource.TYPE.NAME} for {@code TYPE.NAME}. */
+    /** Turns {@code resource.TYPE.NAME}, which Terraform also allows, into {@code TYPE.NAME}. */
     private static Expression withoutResourcePrefix(Expression item) {
         return item instanceof GetAttribute name
                         && name.source() instanceof GetAttribute type
@@ -184,6 +191,7 @@ final class DependsOn {
             return Optional.empty();
         }
         return switch (index.key()) {
+            // The kind and the name are placeholders. The address is built only to quote the key.
             case Literal.Text text ->
                 Address.ofKey("kind", "name", text.value()).key();
             case Literal.Decimal decimal -> Optional.of(decimal.value().toPlainString());
@@ -191,6 +199,10 @@ final class DependsOn {
         };
     }
 
+    /**
+     * Parses an address that is given as a string. Returns the string itself if it is not a valid
+     * expression.
+     */
     private Expression parse(Literal.Text text) {
         Diagnostics diagnostics = new Diagnostics();
         return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)

@@ -162,6 +162,7 @@ final class DirectivesReader {
         } else if (Kinds.isProviderResource(from.get().address().kind())) {
             collector.moves.add(new Move(from.get().address(), to.get().address(), sourceLocation));
         } else {
+            // One block may declare several resources, such as a host with its engine and node. They move together.
             from.get()
                     .type()
                     .kinds()
@@ -301,6 +302,10 @@ final class DirectivesReader {
         return id;
     }
 
+    /**
+     * Reads an attribute that must be the address of a resource. Reports an error and returns empty
+     * if it is not.
+     */
     private Optional<ReferenceTarget> readTarget(Block block, String name, Scope addressScope) {
         Optional<ReferenceTarget> target = requireAttribute(block, name)
                 .flatMap(attribute -> addressReader.read(attribute.expression(), addressScope));
@@ -308,6 +313,8 @@ final class DirectivesReader {
             reportInvalid("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
         }
+        // A block's primary resource is the one of the block's own kind: host.web, but not
+        // engine.web. Only an import may name the others.
         boolean isPrimaryResource = target.filter(resource ->
                         !resource.address().kind().equals(resource.type().kind()))
                 .isEmpty();
