@@ -20,7 +20,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 
-/** The {@code expiry} resource type. It exists only in the state, and a new lifetime keeps its starting time. */
+/**
+ * The {@code expiry} resource type, which records when a topology's {@code expires_after} began to count. It exists
+ * only in the state. Changing {@code expires_after} does not restart the clock.
+ */
 public final class ExpiryType implements ResourceType, Rehearsable {
     static final Schema SCHEMA = Schema.of(Attribute.required(
             Expiry.EXPIRES_AFTER, new Type.Duration(), "How long after its first apply the topology expires."));

@@ -37,15 +37,15 @@ public final class HookBlock implements BlockType {
                                     new Type.OneOf(Stream.of(HookEvent.values())
                                             .map(HookEvent::keyword)
                                             .toList()),
-                                    false),
+                                    /* ordered= */ false),
                             "When to run: after_create, after_join, before_drain or after_return.")
                     .assumedIfUnknown(),
             Attribute.optional(
                     LOCAL,
-                    new Type.ListOf(new Type.Text(), true),
+                    new Type.ListOf(new Type.Text(), /* ordered= */ true),
                     "A command to run on this machine, in the topology's directory."),
             Attribute.optional(
-                    REMOTE, new Type.ListOf(new Type.Text(), true), "A command to run as root on the affected host."),
+                    REMOTE, new Type.ListOf(new Type.Text(), /* ordered= */ true), "A command to run as root on the affected host."),
             Attribute.optional(
                             RUN_ON,
                             new Type.Reference(Kinds.HOST),
@@ -53,12 +53,12 @@ public final class HookBlock implements BlockType {
                     .assumedIfUnknown(),
             Attribute.optional(
                             HOSTS,
-                            new Type.ListOf(new Type.Text(), false),
+                            new Type.ListOf(new Type.Text(), /* ordered= */ false),
                             "The hosts whose events count, as addresses in quotes, such as \"host.worker\". Default: all.")
                     .assumedIfUnknown(),
             Attribute.optional(
                     ENVIRONMENT,
-                    new Type.MapOf(new Type.Text(), false),
+                    new Type.MapOf(new Type.Text(), /* shared= */ false),
                     "More environment variables. They may be sensitive."),
             Attribute.defaulted(TIMEOUT, new Type.Duration(), Values.text("5m"), "How long the command may run."));
 

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of a hook. A {@code declared} component holds a field as it is. */
+/**
+ * The settings of a hook. Some fields are read twice. The components named {@code declared...} and {@code timeoutText}
+ * hold the field without converting it, for example to tell an unset list from an empty one.
+ */
 record HookSpec(
         PartlyKnown<List<String>> on,
         PartlyKnown<List<String>> local,
@@ -32,6 +35,9 @@ record HookSpec(
         return READER.read(spec);
     }
 
+    /**
+     * Returns whether the hook runs for an event on a host. A hook that does not set {@code hosts} runs for every host.
+     */
     boolean runsFor(HookEvent event, Address host) {
         return on.known().contains(event.keyword())
                 && (declaredHosts instanceof Value.Nothing

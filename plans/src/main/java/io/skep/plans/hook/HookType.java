@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The {@code hook} resource type. It exists only in the state: its commands are steps of hosts and nodes. */
+/**
+ * The {@code hook} resource type. A hook exists only in the state. Its command runs as a {@link RunHook} step in the
+ * change of a host or a node.
+ */
 public final class HookType implements ResourceType, Pinning, Sandboxed, Rehearsable {
 
     public static final String KIND = "hook";
@@ -67,10 +70,14 @@ public final class HookType implements ResourceType, Pinning, Sandboxed, Rehears
                 .orElseGet(Observed.Absent::new);
     }
 
-    /** Warns about a wrong path now, because the hook may first run months later, in the middle of a rollout. */
+    /**
+     * Pins nothing, but warns if the hook's local program is missing or not executable. Without this warning, the user
+     * might find out only months later, when the hook first runs in the middle of a rollout.
+     */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) {
-        // The shell looks a name without a slash up in a PATH that the hook's environment may change.
+        // Check only a known local program that is given as a path. A name without a slash is looked up in PATH, which
+        // the hook's environment may change.
         if (!(HookSpec.of(desired.spec()).declaredLocal() instanceof Value.Items(List<Value> words))
                 || words.isEmpty()
                 || !(words.getFirst() instanceof Value.Text(String program))

@@ -29,7 +29,8 @@ public final class HooksBeforeUse implements OrderRule {
                     .filter(node ->
                             node.step() instanceof RunHook run && run.hook().equals(hook))
                     .toList();
-            // The hook's own step waits for its dependencies.
+            // The step that stores the hook in the state already waits for the hook's dependencies. Running the
+            // commands after that step makes them wait too.
             graph.steps(hook).forEach(recorded -> graph.preferAll(runs, recorded));
             SortedSet<Address> hosts = context.desiredAddresses(Kinds.HOST);
             spec.runOnHost()
@@ -38,6 +39,7 @@ public final class HooksBeforeUse implements OrderRule {
                             "Unknown host",
                             context.describe(hook) + " runs on " + host
                                     + ", which will not exist. Correct \"run_on\".")));
+            // Warn about unmatched hosts only when the hook itself changes, and not in every plan.
             if (!graph.steps(hook).isEmpty()) {
                 spec.hosts().known().stream()
                         .filter(selector -> hosts.stream().noneMatch(host -> Hooks.matches(selector, host)))

@@ -48,7 +48,9 @@ public record RunHook(Address address, Address hook, String event, String reason
     private static final int EXIT_TIMED_OUT = 124;
     private static final int MAX_OUTPUT_LINES = 10;
 
-    /** What a hook is told about its node. Both are empty until the host has joined. */
+    /**
+     * The node's outputs that a hook gets as environment variables. Both are empty until the host has joined the swarm.
+     */
     private record HookNode(String nodeId, String role) {
         static final SpecReader<HookNode> READER = SpecReader.of(HookNode.class);
     }
@@ -93,7 +95,8 @@ public record RunHook(Address address, Address hook, String event, String reason
         };
         int exitCode;
         try {
-            exitCode = resolved.declaredLocal() instanceof Value.Nothing
+            boolean isRemote = resolved.declaredLocal() instanceof Value.Nothing;
+            exitCode = isRemote
                     ? runRemotely(context, resolved, output)
                     : runLocally(context, resolved, output);
         } catch (IOException | RemoteException e) {

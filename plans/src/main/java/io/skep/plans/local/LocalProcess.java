@@ -29,8 +29,8 @@ import java.util.function.Consumer;
  * @param args the program and its arguments
  * @param directory the working directory; empty for skep's own
  * @param input the standard input; empty for none
- * @param timeout the time, which {@link TimeLimits} raises, after which the program is terminated; the exit status is
- *     then 124, as with timeout(1)
+ * @param timeout how long the program may run; {@link TimeLimits} may extend it. A program that runs longer is
+ *     terminated, and the exit status is 124, as with timeout(1).
  * @param onStdout receives each line of standard output as it arrives
  * @param onStderr receives each line of standard error as it arrives
  */
@@ -79,7 +79,7 @@ public record LocalProcess(
     }
 
     private CommandResult run(ProcessBuilder builder) throws IOException, InterruptedException {
-        // Later arguments are left out: those of a program that the user configured may hold anything.
+        // Log only the program and its first argument. The other arguments of a user's program may hold secrets.
         String request = String.join(" ", args.subList(0, Math.min(2, args.size())));
         try (DebugLog.Call call = DebugLog.start("exec", "localhost", request)) {
             CommandResult result = runProcess(builder);

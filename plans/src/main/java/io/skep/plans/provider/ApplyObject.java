@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates or updates an object. The provider plans again, now that everything is known, and the step stops if that departs from
- * the reviewed plan. Unlike other steps it is not idempotent, so none of its errors is retryable.
+ * Creates or updates the object of a Terraform provider's resource. The provider first plans again, now that all values
+ * are known. The step fails without changing anything if that plan differs from the reviewed one. Unlike other steps,
+ * this step is not idempotent, so none of its errors is retryable.
  *
+ * @param creates true to create the object, false to update it
  * @param provider the spec of the provider configuration
  * @param ignored the paths of {@code ignore_changes}
- * @param planned the reviewed object, as a {@link StoredSecret}
+ * @param planned the object as the reviewed plan showed it, wrapped as a {@link StoredSecret}
  */
 record ApplyObject(
         Address address, boolean creates, Entries spec, Entries provider, List<List<String>> ignored, Value planned)
@@ -69,15 +71,16 @@ record ApplyObject(
                 : Optional.of(session.upgrade(ProviderObject.in(earlier).orElseThrow()));
         Value prior = existing.map(ProviderObject::value).orElse(Value.NOTHING);
         Value declared = ProviderSession.config(session.type(), context.resolve(spec));
-        session.client().validate(session.type(), false, declared).orThrow();
+        session.client().validate(session.type(), /* data= */ false, declared).orThrow();
         Value config = ConfigValues.ignoring(schema, declared, prior, ignored);
+        // Plan again, and compare the result with the reviewed plan.
         Reply again = session.plan(
                 prior,
                 declared,
                 ignored,
                 existing.map(ProviderObject::privateData).orElse(""),
                 existing.map(ProviderObject::identity).orElse(Value.NOTHING));
-        Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), "")
+        Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), /* path= */ "")
                 .map(path -> "another value for " + path)
                 .or(() -> ProposedValues.forcingReplacement(schema, prior, again).stream()
                         .filter(_ -> !creates)
@@ -95,6 +98,7 @@ record ApplyObject(
         }
         Reply result = session.client().apply(context, session.type(), prior, again, config);
         result.warnings().forEach(warning -> context.progress("warning: " + warning));
+        // The provider returned no object, so there is nothing to store.
         if (!(result.value() instanceof Entries)) {
             // A provider that cancels its request does not know whether the server has acted on it.
             if (creates && session.client().wasStopped()) {
@@ -105,13 +109,15 @@ record ApplyObject(
             throw RemoteException.outcomeUnknown(
                     session.writer() + " reported success but returned no object, which is a bug in the provider");
         }
+        // The provider returned an object. From here on, the object is stored even if the step fails.
         List<String> errors = new ArrayList<>(result.errors());
         if (errors.isEmpty() && !result.legacy()) {
-            ProposedValues.deviation(schema, again.value(), result.value(), "")
+            ProposedValues.deviation(schema, again.value(), result.value(), /* path= */ "")
                     .ifPresent(path -> errors.add(session.writer() + " applied another value for " + path
                             + " than it planned, which is a bug in the provider"));
         }
-        // An older SDK may fill a sensitive attribute that it planned as empty. The object is kept, but not that value.
+        // A provider built on an older SDK may return a value for a sensitive attribute that it planned as empty. If
+        // the state is not encrypted, store the object without that value.
         Value storable = context.service(Providers.class).canStoreSecrets()
                 ? result.value()
                 : ObjectView.withoutSensitive(schema, result.value());

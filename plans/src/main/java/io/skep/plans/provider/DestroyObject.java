@@ -34,7 +34,8 @@ record DestroyObject(Address address) implements Step {
     public List<Effect> effects(PlanContext context) {
         Effect loss = new Effect.ErasesData(address, LossKind.PROVIDER_RESOURCE);
         ProvidedMachine machine = context.providedMachines().get(address);
-        // Otherwise this destroys an instance that an earlier apply has deposed.
+        // If the resource itself is neither deleted nor replaced, this step destroys an old instance that an earlier
+        // apply deposed. That instance is not the host's current VM.
         boolean isCurrent =
                 context.change(address) instanceof Change.Delete || context.change(address) instanceof Change.Replace;
         return machine != null && isCurrent ? List.of(loss, new Effect.DeletesMachine(machine.host())) : List.of(loss);
@@ -66,7 +67,7 @@ record DestroyObject(Address address) implements Step {
                 throw new RemoteException(
                         session.writer()
                                 + " reported success but still returned the object, which is a bug in the provider",
-                        false);
+                        /* retryable= */ false);
             }
         }
         return ProviderObject.removing(outputs);

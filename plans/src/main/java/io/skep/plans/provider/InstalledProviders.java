@@ -39,13 +39,20 @@ import java.util.function.Supplier;
 
 /** The installed providers of one topology. Each configuration of a provider has one process. */
 public final class InstalledProviders implements Providers {
-    /** Replaces the time limits of all calls. */
+    /** The environment variable that overrides the time limits of all calls to providers. */
     public static final String TIMEOUT_VARIABLE = "SKEP_PROVIDER_TIMEOUT";
 
-    /** A failure stands for this long, so that a thousand resources do not each wait for it, and a long session still recovers. */
+    /**
+     * How long {@link #connect} repeats a provider's last failure before it starts the provider again. Without this
+     * delay, each of a thousand resources would wait for the same failure. It is short enough for a long session to
+     * recover.
+     */
     private static final Duration RESTART_DELAY = Duration.ofSeconds(30);
 
-    /** Providers end a call themselves after up to 30 minutes, and then say why: Proxmox waits 15 for a guest agent, Azure 30 to configure. */
+    /**
+     * Longer than the providers' own timeouts, so that the user gets the provider's explanation. For example, Proxmox
+     * waits 15 minutes for a guest agent, and Azure's configuration may take 30.
+     */
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(35);
 
     private final Path directory;
@@ -61,6 +68,7 @@ public final class InstalledProviders implements Providers {
 
     private record Instance(String source, Value config) {}
 
+    /** A provider's last failure, and the time until which {@link #connect} throws it again. */
     private record Outage(RemoteException cause, Instant until) {}
 
     public InstalledProviders(
@@ -132,7 +140,7 @@ public final class InstalledProviders implements Providers {
 
     private Program program(ProviderPackage found) {
         Map<String, String> variables = new HashMap<>(environment);
-        // These hold the state's passphrase and the sensitive variables.
+        // Hide skep's own variables from the provider. They may hold the state's passphrase and sensitive values.
         variables.keySet().removeIf(name -> name.startsWith("SKEP_"));
         Optional<Duration> timeout = Optional.ofNullable(environment.get(TIMEOUT_VARIABLE))
                 .filter(text -> !text.isBlank())
@@ -183,7 +191,7 @@ public final class InstalledProviders implements Providers {
         if (client != null) {
             if (!client.isResponsive()) {
                 throw new RemoteException(
-                        "the provider " + instance.source() + " has crashed or stopped responding", false);
+                        "the provider " + instance.source() + " has crashed or stopped responding", /* retryable= */ false);
             }
             return client;
         }
@@ -194,7 +202,7 @@ public final class InstalledProviders implements Providers {
                 throw new RemoteException(
                                 "the provider " + instance.source() + " rejects its configuration: "
                                         + String.join("; ", reply.errors()),
-                                false)
+                                /* retryable= */ false)
                         .advising(
                                 NextStep.manual("Correct the provider block, or the credentials in the environment."));
             }

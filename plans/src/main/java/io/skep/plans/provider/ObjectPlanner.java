@@ -80,14 +80,14 @@ final class ObjectPlanner {
                         .flatMap(stored -> ProviderObject.in(stored.outputs()))
                         .filter(stored -> stored.writer().equals(session.writer()))
                         .isEmpty()) {
-            note(session.client().validate(session.type(), false, config).orThrow());
+            note(session.client().validate(session.type(), /* data= */ false, config).orThrow());
         }
         if (existing.isPresent()) {
             return planExisting(session, providerSpec, session.upgrade(existing.get()), config);
         }
         ObjectView view = session.view(question.spec());
-        Value planned = note(session.planCreate(config, "")).value();
-        return decision(new Change.Create(address, view.shown(planned), false), view, planned, providerSpec);
+        Value planned = note(session.planCreate(config, /* privateData= */ "")).value();
+        return decision(new Change.Create(address, view.shown(planned), /* resumed= */ false), view, planned, providerSpec);
     }
 
     private boolean mayBeOrphan() {
@@ -125,14 +125,14 @@ final class ObjectPlanner {
         ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
         Value assumed = ProposedValues.assume(type.block(), ProviderSession.config(type, question.spec()));
         Decision decision =
-                decision(new Change.Create(address, view.shown(assumed), false), view, assumed, providerSpec);
+                decision(new Change.Create(address, view.shown(assumed), /* resumed= */ false), view, assumed, providerSpec);
         // The provider may still add defaults, so neither dependents nor the step rely on these values.
         return new Decision(
                 decision.change(),
                 Entries.NONE,
                 List.of(new ApplyObject(
                         address,
-                        true,
+                        /* creates= */ true,
                         question.spec(),
                         providerSpec,
                         List.of(),
@@ -152,12 +152,14 @@ final class ObjectPlanner {
                 ? Reply.of(prior.value())
                 : note(session.plan(prior.value(), config, ignoredPaths(), prior.privateData(), prior.identity()));
         List<String> forcing = ProposedValues.forcingReplacement(schema, prior.value(), update);
+        // The cause of a replacement, or empty if there is none. A failed creation comes first, then the attributes
+        // that force a replacement, and then -replace or a trigger.
         Optional<Change.Cause> cause = prior.tainted()
                 ? Optional.of(Change.Cause.TAINTED)
                 : forcing.isEmpty() ? question.requested() : Optional.of(Change.Cause.DIFFERENCES);
         if (cause.isEmpty()) {
-            // An update without differences only settles a change that was interrupted, or stores an object that was
-            // converted without a refresh.
+            // Even without differences, an update is planned in two cases: to complete a change that was interrupted,
+            // and to store an object that was moved from another type and that no refresh has converted.
             Change change = update.value().equals(prior.value())
                             && observedObject()
                                     .flatMap(ProviderObject::movedFrom)
@@ -312,6 +314,7 @@ final class ObjectPlanner {
         return Decision.of(question.removal().orElseThrow(), warnings());
     }
 
+    /** Collects the warnings of a reply, and returns the reply. */
     private Reply note(Reply reply) {
         warnings.addAll(reply.warnings());
         return reply;

@@ -41,8 +41,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Renames a finished file over its target in one step, for content that {@link #write} cannot take. It syncs
-     * nothing: a caller whose file must survive a power cut syncs the file before, and the directory after.
+     * Renames a finished file over its target atomically, for callers that write the temporary file themselves. It
+     * syncs nothing. If the file must survive a power cut, sync the file before this call and its directory afterward.
      */
     public static void moveIntoPlace(Path temporary, Path target) throws IOException {
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -63,6 +63,7 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
         JsonNode document = parse(bytes, file, json);
         int format = readFormatVersion(document, file);
         JsonNode body = document.path(contentKey);
+        // The three keys are format_version, checksum and the content. The checksum would not cover a fourth.
         if (!document.path("checksum").asString("").equals(checksum(format, json.toJson(body)))
                 || document.size() != 3) {
             throw damagedError(file, "its checksum does not match its content");

@@ -51,8 +51,9 @@ public final class StoredJson {
     private static final Map<SortedMap<String, Class<? extends Step>>, JsonMapper> MAPPERS = new ConcurrentHashMap<>();
 
     /**
-     * The names of all changes, all journal entries and the planner's own steps. Other steps are named by their
-     * resource types. They are part of the file format, and must not change when a Java type is renamed.
+     * The stored names of all changes, all journal entries and the planner's own steps. These names are part of the
+     * file format, and must not change when a Java type is renamed. The names of all other steps come from their
+     * resource types.
      */
     public static final Map<String, Class<?>> BUILT_IN_TYPES = Map.ofEntries(
             Map.entry("no-op", Change.NoOp.class),

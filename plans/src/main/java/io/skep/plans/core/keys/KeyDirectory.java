@@ -76,7 +76,8 @@ public record KeyDirectory(Path path) {
      * Updates the files from a bundle. A file that was never synchronized is copied to {@code replaced-keys} before it is overwritten.
      *
      * @param synced the result of {@link #syncedVersions} from before the bundle was read
-     * @param locked whether the caller holds the state lock. Otherwise a local change may belong to a running apply, and it is kept.
+     * @param locked whether the caller holds the state lock. Without the lock, a file that has changed only locally is
+     *     kept, because a running apply may have just written it.
      * @return warnings for the user
      */
     public List<Diagnostic> restore(KeyBundle bundle, Set<String> synced, boolean locked) {
@@ -87,6 +88,8 @@ public record KeyDirectory(Path path) {
             if (localContent == null) {
                 write(name, content);
             } else if (!localContent.equals(content) && (locked || !synced.contains(version(bundle, name, content)))) {
+                // The two versions differ, and either the caller holds the lock or the backend's version is new. So the
+                // backend's version wins. Back up the local version first if it exists nowhere else.
                 if (!synced.contains(version(bundle, name, localContent))) {
                     String copy = "replaced-keys/" + name + "."
                             + Sha256.hex(localContent).substring(0, 8);
@@ -98,6 +101,7 @@ public record KeyDirectory(Path path) {
                 write(name, content);
             }
         });
+        // A synchronized file that the bundle no longer has was deleted from the backend, so delete it here too.
         local.forEach((name, content) -> {
             if (!bundle.files().containsKey(name) && synced.contains(version(bundle, name, content))) {
                 delete(path.resolve(name));

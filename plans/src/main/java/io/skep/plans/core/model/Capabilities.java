@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
-/** What a {@link ResourceType} may implement besides its core. No method changes anything. */
+/**
+ * The optional interfaces that a {@link ResourceType} may implement. A <em>kind</em> is a resource type, such as {@code
+ * host} or {@code service}. No method of these interfaces changes anything.
+ */
 public final class Capabilities {
 
     private Capabilities() {}
@@ -52,7 +55,10 @@ public final class Capabilities {
                 UnaryOperator<Entries> resolveKnown);
     }
 
-    /** The kind whose resources can run on a provider's VMs. It answers {@link PlanContext#providedMachines}. */
+    /**
+     * The kind whose resources can run on VMs that a Terraform provider creates. It supplies the result of {@link
+     * PlanContext#providedMachines}.
+     */
     public interface Provided {
 
         Optional<ProvidedMachine> providedMachine(Address host, PlanContext context);
@@ -71,10 +77,16 @@ public final class Capabilities {
         List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException;
     }
 
-    /** A kind whose labels tell the lineage of a lost state, on hosts that have no labels of their own. */
+    /**
+     * A kind whose labels reveal the lineage of a lost state. This is needed where the hosts themselves carry no
+     * labels.
+     */
     public interface LineageSource {
 
-        /** Returns the lineages beside the context's topology name, on the hosts that a refresh has reached. */
+        /**
+         * Returns the lineage of each object that is labeled with the context's topology name. Looks only at the hosts
+         * that a refresh has reached.
+         */
         List<String> findLineages(ReadContext context, int parallelism) throws InterruptedException;
     }
 
@@ -95,7 +107,7 @@ public final class Capabilities {
     /** A kind that knows more about its changes than a comparison of spec and observed values shows. */
     public interface Diffing {
 
-        /** Returns the type's own answers, or else the defaults. */
+        /** Returns the type itself if it implements this interface, and otherwise the default behavior. */
         static Diffing of(ResourceType type) {
             return type instanceof Diffing own ? own : new Diffing() {};
         }
@@ -130,14 +142,20 @@ public final class Capabilities {
             return Entries.NONE;
         }
 
-        /** Like {@link #plannedOutputs}, for those that also follow from the stored spec and the outputs so far. */
+        /**
+         * Like {@link #plannedOutputs}, for outputs that can be predicted only with the help of the stored spec and the
+         * current outputs.
+         */
         default Entries retainedOutputs(Change change, Observed observed, Entries storedSpec, Entries outputs) {
             return Entries.NONE;
         }
 
         /**
-         * Returns the attributes that keep their configured value although they are ignored. Their observed value may only
-         * describe the object, so the steps leave them alone, and use the configured value for a new object.
+         * Returns the attributes for which the type's own steps honor {@code ignore_changes}, such as a file's content.
+         *
+         * <p>Normally the planner replaces an ignored attribute's configured value with its observed value. For these
+         * attributes it does not, because the observed value may be only a description of the real one. The steps leave
+         * such an attribute alone on an existing object, and use the configured value for a new object.
          */
         default List<String> keptBySteps() {
             return List.of();
@@ -157,7 +175,11 @@ public final class Capabilities {
             return false;
         }
 
-        /** Returns whether a replacement only adds a version and loses nothing, so that a value which may change is reason enough. */
+        /**
+         * Returns whether a replacement only adds a new version and loses nothing. If so, the planner replaces the
+         * resource without complaint when a value that would force a replacement is unknown, and so may turn out
+         * unchanged.
+         */
         default boolean isVersioned() {
             return false;
         }
@@ -180,10 +202,13 @@ public final class Capabilities {
         }
     }
 
-    /** A kind whose real name limits moves, or allows two instances at once. */
+    /**
+     * A kind whose objects have a name outside skep. That name decides whether a resource can move to another address,
+     * and whether its old and new objects can exist at once.
+     */
     public interface Naming {
 
-        /** Returns the type's own answers, or else the defaults. */
+        /** Returns the type itself if it implements this interface, and otherwise the default behavior. */
         static Naming of(ResourceType type) {
             return type instanceof Naming own ? own : new Naming() {};
         }
@@ -215,10 +240,13 @@ public final class Capabilities {
         }
     }
 
-    /** A kind that does not simply wait for its dependencies. */
+    /**
+     * A kind that departs from the default order, in which a resource is changed after its dependencies and destroyed
+     * before them.
+     */
     public interface Sequencing {
 
-        /** Returns the type's own answers, or else the defaults. */
+        /** Returns the type itself if it implements this interface, and otherwise the default behavior. */
         static Sequencing of(ResourceType type) {
             return type instanceof Sequencing own ? own : new Sequencing() {};
         }
@@ -237,7 +265,10 @@ public final class Capabilities {
             return List.of();
         }
 
-        /** Returns the steps that remove what skep has put beside an object that it is about to forget. They leave the object as it is. */
+        /**
+         * Returns the steps that run before a resource is removed from the state without being destroyed. They remove
+         * helpers that skep created for the object, such as a volume's keeper, and leave the object itself unchanged.
+         */
         default List<Step> stepsBeforeForgetting(Change.Forget change, PlanContext context) {
             return List.of();
         }
@@ -251,14 +282,17 @@ public final class Capabilities {
         }
 
         /**
-         * Returns whether this removal is ordered after those of the resource's dependents, and before those of its
-         * dependencies. If not, an {@link OrderRule} decides the order.
+         * Returns whether this removal runs after the removals of the resource's dependents, and before the removals of
+         * its dependencies. If not, an {@link OrderRule} decides the order.
          */
         default boolean isRemovedInTurn(Change.Delete delete, PlanContext context) {
             return true;
         }
 
-        /** Returns whether replacing the resource, or destroying it with {@code -target}, can do the same to its dependents. */
+        /**
+         * Returns whether replacing the resource can force the replacement of its dependents, and whether destroying it
+         * with {@code -target} destroys them too.
+         */
         default boolean replacesDependents() {
             return true;
         }

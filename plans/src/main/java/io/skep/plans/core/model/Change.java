@@ -61,7 +61,7 @@ public sealed interface Change {
         REQUESTED,
         /** Something listed in {@code replace_triggered_by} changes. */
         TRIGGERED,
-        /** Its creation failed, and left an object behind. */
+        /** An earlier creation of the resource failed, and left an object behind. */
         TAINTED
     }
 
@@ -84,10 +84,13 @@ public sealed interface Change {
 
         /** Creates a destroy-then-create replacement that is forced by the differences. */
         public Replace(Address address, Entries before, Entries after, List<Difference> differences) {
-            this(address, before, after, differences, false, Cause.DIFFERENCES);
+            this(address, before, after, differences, /* createBeforeDestroy= */ false, Cause.DIFFERENCES);
         }
 
-        /** Returns whether the old object is only forgotten. {@code before} then has the mark of {@link SkipDestroy}.  */
+        /**
+         * Returns whether the old object is only removed from the state and not destroyed, because the block sets
+         * {@code destroy = false}. That setting is stored in {@code before}; see {@link SkipDestroy}.
+         */
         public boolean forgetsOld() {
             return SkipDestroy.isIn(address, before);
         }
@@ -106,7 +109,7 @@ public sealed interface Change {
          */
         private static final String DEPOSED_REASON = "another was made for it";
 
-        /** Creates the deletion of a deposed instance. */
+        /** Creates the deletion of a deposed instance: the old instance of a create-before-destroy replacement. */
         public static Delete ofDeposed(Address address, Entries before) {
             return new Delete(address, before, DEPOSED_REASON);
         }
@@ -135,7 +138,7 @@ public sealed interface Change {
         }
     }
 
-    /** Returns whether a resource is created or changed, and so exists afterward with something new. */
+    /** Returns whether this change creates, updates or replaces the resource. */
     default boolean builds() {
         return this instanceof Create || this instanceof Update || this instanceof Replace;
     }

@@ -18,10 +18,13 @@ import java.util.Optional;
  * caller gets the {@link Decision}s, and runs the planner again until no question is left.
  */
 public interface Deciding {
-    /** The output that holds the whole object for that program. It is never shown. */
+    /** The name of the output that holds the whole object in the provider's own form. It is never shown. */
     String OBJECT = "$object";
 
-    /** The output that names the type of that object from a move to another type until the program has converted it. */
+    /**
+     * The name of the output that holds a resource's previous type. It is set when the resource is moved to an address
+     * of another type, and stays until the provider has converted the object to the new type.
+     */
     String MOVED_FROM = "$moved_from";
 
     static boolean hasObject(Entries outputs) {
@@ -32,10 +35,10 @@ public interface Deciding {
      * What the planner knows about a resource once the changes of its dependencies are decided.
      *
      * @param declared the resource as the topology declares it, if it does
-     * @param spec its spec, with what this plan determines resolved
-     * @param specs the same for its dependencies
-     * @param deposed its deposed instances
-     * @param requested why it must be replaced even if nothing differs
+     * @param spec its spec, with every value resolved that this plan already determines
+     * @param specs the specs of its dependencies, resolved in the same way
+     * @param deposed its old instances that create-before-destroy replacements have not destroyed yet
+     * @param requested why it must be replaced even if nothing differs, such as {@code -replace}; empty if it need not be
      * @param dependencyChanges whether it is a data source that must wait for a change to a dependency
      * @param removal the change that the planner proposes for a resource that is not declared
      */
@@ -78,7 +81,10 @@ public interface Deciding {
     /** Answers a question. Called on any thread, after the refresh. Must not change anything. */
     Decision decide(ReadContext context, Question question) throws InterruptedException;
 
-    /** Returns whether the attribute at a path is the other program's to change, because it computes it and the block does not set it. */
+    /**
+     * Returns whether the provider controls the attribute at a path. It does if it computes the attribute and the block
+     * does not set it.
+     */
     default boolean isComputed(ReadContext context, ResourceState stored, String path) {
         return false;
     }

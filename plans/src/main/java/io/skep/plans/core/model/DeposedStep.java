@@ -32,7 +32,8 @@ public record DeposedStep(Address address, Step step) implements Step {
         if (!(context.change(address) instanceof Change.Delete)) {
             return step.effects(context);
         }
-        // An earlier apply left this instance behind, so its loss is listed under its own address.
+        // The deposed instance has a Delete of its own, so an earlier apply left it behind. List its data loss under
+        // the deposed address, because the original address belongs to the new instance.
         return step.effects(context).stream()
                 .map(effect ->
                         effect instanceof Effect.ErasesData loss ? new Effect.ErasesData(address, loss.kind()) : effect)

@@ -32,8 +32,15 @@ public record Lifecycle(
         String location) {
 
     /** The defaults for a resource without a {@code lifecycle} block. */
-    public static final Lifecycle NONE =
-            new Lifecycle(Values.bool(false), false, List.of(), false, List.of(), List.of(), List.of(), "");
+    public static final Lifecycle NONE = new Lifecycle(
+            /* preventDestroy= */ Values.bool(false),
+            /* ignoresAll= */ false,
+            List.of(),
+            /* createBeforeDestroy= */ false,
+            List.of(),
+            List.of(),
+            List.of(),
+            /* location= */ "");
 
     /**
      * An entry of {@code replace_triggered_by}: another resource or one of its attributes.
@@ -50,8 +57,9 @@ public record Lifecycle(
     }
 
     /**
-     * Returns whether the triggers of a data source decide if it waits for changes to this dependency. They decide for
-     * hosts and for providers' resources. A data source always waits for a dependency of another kind.
+     * Returns whether a data source may be read without waiting for changes to this dependency. That is possible for a
+     * host or a provider's resource: the data source waits for one only if its {@code triggers} list it. A data source
+     * always waits for a dependency of any other kind.
      */
     public static boolean canAwait(Address dependency) {
         return dependency.is(Kinds.HOST) || Kinds.isFromProvider(dependency.kind());
@@ -103,12 +111,21 @@ public record Lifecycle(
 
     /** Returns a lifecycle that ignores the given attributes and has no other settings. */
     public Lifecycle withOnlyIgnored(boolean all, List<List<String>> paths) {
-        return new Lifecycle(Values.bool(false), all, paths, false, List.of(), List.of(), List.of(), location);
+        return new Lifecycle(
+                /* preventDestroy= */ Values.bool(false),
+                all,
+                paths,
+                /* createBeforeDestroy= */ false,
+                List.of(),
+                List.of(),
+                List.of(),
+                location);
     }
 
     /**
-     * The mark of {@code lifecycle { destroy = false }} in the spec of a provider's resource, whose object is then forgotten instead of
-     * destroyed. The state stores it with the spec, so that it outlasts the block, as OpenTofu's {@code skip_destroy} does.
+     * Records {@code lifecycle { destroy = false }} as a mark in the spec of a provider's resource. A marked resource
+     * is removed from the state instead of being destroyed. The state stores the mark with the spec, so the mark still
+     * applies after the user has deleted the block. OpenTofu's {@code skip_destroy} works in the same way.
      */
     public static final class SkipDestroy {
 

@@ -33,19 +33,19 @@ public interface OrderRule {
         NEEDS,
         /** Which nodes may be out of service together. Only {@code OutageOrder} has this stage. */
         OUTAGES,
-        /** The swarm's settings, objects and services, around the nodes that join and leave. */
+        /** Orders changes to the swarm's settings, objects and services relative to the nodes that join and leave. */
         SWARM,
         /** What services mount from their hosts. */
         MOUNTS,
         /** Hooks, firewalls and host settings, around each host's engine and node. */
         HOSTS,
-        /** The providers' resources among themselves, and those by which skep reaches the hosts. */
+        /** Orders the providers' resources among themselves, and the resources that skep needs to reach the hosts. */
         PROVIDERS,
-        /** What remains to be fitted into the outages, or kept out of them. */
+        /** Places the remaining steps inside or outside the periods in which a node is out of service. */
         AROUND_OUTAGES,
         /** Checking and loading images before the services that use them change. */
         IMAGES,
-        /** Whatever is lost for good, and no earlier stage has needed gone. */
+        /** Puts the steps that destroy something for good last, unless an earlier stage needs them to run sooner. */
         LOSSES,
         /** Checks of the finished order. They add no edges. */
         FINISHED,
@@ -57,7 +57,8 @@ public interface OrderRule {
     Stage stage();
 
     /**
-     * What a survey may depend on besides the refresh.
+     * The inputs of a survey, besides the refresh. A <em>survey</em> is an extra read of the infrastructure that a rule
+     * needs for planning.
      *
      * @param desired returns the desired specs of a kind, with every value that is already known resolved
      * @param parallelism the maximum number of concurrent reads
@@ -103,8 +104,8 @@ public interface OrderRule {
     }
 
     /**
-     * Reads what the effects of a finished plan reach, such as the containers on a host whose engine restarts, and returns further
-     * {@linkplain #forecast forecasts}. They decide no step, so the plan is not made again.
+     * Reads what a finished plan will affect, such as the containers on a host whose engine restarts. Returns further
+     * {@linkplain #forecast forecasts}. No step depends on these, so the plan is not made again.
      */
     default Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
             throws InterruptedException {
@@ -112,8 +113,9 @@ public interface OrderRule {
     }
 
     /**
-     * Reads again what {@link #surveyEffects} has read, before a plan that has waited is applied. Returns what the plan would now
-     * lose for good without having said so, which makes it stale.
+     * Repeats the reads of {@link #surveyEffects} just before a plan is applied, because the hosts may have changed
+     * since the plan was made. Returns each permanent loss that the plan would now cause but did not announce. Any such
+     * loss makes the plan stale.
      */
     default List<String> unforeseenLosses(
             ReadContext context, int parallelism, List<Change> changes, PlanEffects effects, Entries forecasts)

@@ -34,7 +34,10 @@ public interface PlanContext {
         return Optional.empty();
     }
 
-    /** Computes a fact about the whole plan once, although thousands of resources may ask for it. */
+    /**
+     * Computes a fact about the whole plan and caches it by its type, because thousands of resources may ask for it.
+     * This default implementation has no cache.
+     */
     default <T extends Record> T once(Class<T> type, Supplier<T> fact) {
         return fact.get();
     }
@@ -87,12 +90,17 @@ public interface PlanContext {
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 
-    /** Returns whether {@code -replace} names a resource. One that does not exist is only created. */
+    /**
+     * Returns whether {@code -replace} names a resource. If the resource does not exist, its change is still a create.
+     */
     default boolean isReplacementRequested(Address address) {
         return false;
     }
 
-    /** Returns whether {@code -erase-volumes} does without old copies and last backups. */
+    /**
+     * Returns whether {@code -erase-volumes} is set. A destroyed volume then leaves neither an old copy nor a last
+     * backup.
+     */
     default boolean erasesVolumes() {
         return false;
     }
@@ -102,12 +110,15 @@ public interface PlanContext {
         return false;
     }
 
-    /** Returns the steps of a {@link Deciding.Decision}. */
+    /** Returns the steps that create or update a provider's resource, from its {@link Deciding.Decision}. */
     default List<Step> decidedSteps(Address address) {
         return List.of();
     }
 
-    /** Returns whether the state has a resource, even one that no longer exists, or gets it by an import before the first step. */
+    /**
+     * Returns whether a resource is in the state, or will be imported into it before the first step. The real object
+     * need not exist.
+     */
     default boolean isStored(Address address) {
         return false;
     }
@@ -122,7 +133,10 @@ public interface PlanContext {
         return change(address) instanceof Change.Update update ? update.differences() : List.of();
     }
 
-    /** Returns the machines that providers' resources make up, by their hosts and by each of those resources. */
+    /**
+     * Returns the VMs that Terraform providers create for hosts. Each VM is listed under its host's address, and again
+     * under the address of each provider resource that belongs to the VM.
+     */
     default SortedMap<Address, ProvidedMachine> providedMachines() {
         return Collections.emptySortedMap();
     }
@@ -142,7 +156,10 @@ public interface PlanContext {
         return PlanEffects.NONE;
     }
 
-    /** Returns the attributes of a resource before the apply, or empty if it does not exist. The state stands in for a failed read. */
+    /**
+     * Returns the attributes of a resource before the apply, or empty if it does not exist. If the resource could not
+     * be read, falls back to the values in its change or to its spec.
+     */
     default Optional<Entries> valuesBefore(Address address) {
         return switch (observed(address)) {
             case Observed.Present present -> Optional.of(present.values());

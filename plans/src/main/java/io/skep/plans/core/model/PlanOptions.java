@@ -50,7 +50,7 @@ public record PlanOptions(
         replaces = List.copyOf(replaces);
     }
 
-    /** Creates options that keep a way back to the data of volumes. */
+    /** Creates options without {@code -erase-volumes}, so that a destroyed volume's data can still be restored. */
     public PlanOptions(
             List<String> targets,
             List<String> excludes,
@@ -58,22 +58,22 @@ public record PlanOptions(
             Mode mode,
             boolean forgetUnreachable,
             boolean refresh) {
-        this(targets, excludes, replaces, mode, forgetUnreachable, refresh, false);
+        this(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ false);
     }
 
     /** Creates the options of a plan that is limited to the given targets. */
     public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
-        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.NORMAL, forgetUnreachable, true);
+        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.NORMAL, forgetUnreachable, /* refresh= */ true);
     }
 
     /** Returns the options of a plan of all resources in the given mode. */
     public static PlanOptions of(Mode mode) {
-        return new PlanOptions(List.of(), List.of(), List.of(), mode, false, true);
+        return new PlanOptions(List.of(), List.of(), List.of(), mode, /* forgetUnreachable= */ false, /* refresh= */ true);
     }
 
-    /** Returns these options for a plan that erases volumes at once. */
+    /** Returns a copy with {@code -erase-volumes} set. */
     public PlanOptions erasingVolumes() {
-        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, true);
+        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true);
     }
 
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
@@ -81,7 +81,10 @@ public record PlanOptions(
         return !targets.isEmpty() || !excludes.isEmpty();
     }
 
-    /** Returns whether the plan works toward the topology's resources. */
+    /**
+     * Returns whether the topology's resources are the plan's desired state. A destroy or refresh-only plan desires
+     * none.
+     */
     public boolean usesTopology() {
         return mode == Mode.NORMAL || mode == Mode.IMPORT_ONLY;
     }

@@ -38,7 +38,7 @@ public record ResourceState(
     /** Creates the state of a resource whose change is complete. */
     public static ResourceState settled(
             Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
-        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.SETTLED, 0);
+        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.SETTLED, /* pendingSerial= */ 0);
     }
 
     /**
@@ -49,12 +49,16 @@ public record ResourceState(
         return status != ResourceStatus.SETTLED;
     }
 
-    /** Returns whether a provider's create began and left no result. One that failed has no pending serial. */
+    /**
+     * Returns whether a provider was asked to create the object and no answer was recorded, as when skep is killed. The
+     * object may then exist although skep does not know its ID. A create that reported failure does not count, because
+     * a failure resets {@code pendingSerial} to 0.
+     */
     public boolean mayBeOrphan() {
         return status == ResourceStatus.CREATING && pendingSerial > 0 && !Deciding.hasObject(outputs);
     }
 
-    /** Returns whether this only records a create that failed with a clear answer, and reported nothing. */
+    /** Returns whether this entry only records a create that reported failure and returned no outputs. */
     public boolean isFailedCreate() {
         return status == ResourceStatus.CREATING
                 && pendingSerial == 0
@@ -70,10 +74,13 @@ public record ResourceState(
      * Returns the state after one of the resource's steps has failed, so that a retry starts over instead of resuming.
      */
     public ResourceState afterFailure() {
-        return new ResourceState(address, spec, outputs, dependencies, status, 0);
+        return new ResourceState(address, spec, outputs, dependencies, status, /* pendingSerial= */ 0);
     }
 
-    /** Returns a copy with another address. */
+    /**
+     * Returns a copy with another address. If a provider's object moves to another type, its previous type is kept in
+     * {@link Deciding#MOVED_FROM}, so that the provider can convert the object.
+     */
     public ResourceState withAddress(Address newAddress) {
         boolean changesType = !newAddress.kind().equals(address.kind())
                 && Deciding.hasObject(outputs)

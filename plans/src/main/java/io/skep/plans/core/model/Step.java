@@ -16,7 +16,10 @@ import java.util.List;
  */
 public interface Step {
 
-    /** A step that restarts, stops and deletes nothing that is in use. The build checks that it can reach no call that would. */
+    /**
+     * A step that does not restart, stop or delete anything that is in use. A build check verifies that the step's code
+     * cannot reach a call that does.
+     */
     interface Harmless extends Step {
 
         @Override
@@ -51,8 +54,9 @@ public interface Step {
     }
 
     /**
-     * Returns all that this step may do to the running world in this plan. The plan stores the result, and derives its order and its
-     * impact from it. Has no side effects, and must not ask for {@link PlanContext#effects}.
+     * Returns everything that this step may do to the running infrastructure in this plan, such as restarting an
+     * engine. The plan stores these effects, and derives the order of its steps and its impact from them. This method
+     * has no side effects, and must not call {@link PlanContext#effects}.
      */
     List<Effect> effects(PlanContext context);
 
@@ -65,8 +69,10 @@ public interface Step {
     }
 
     /**
-     * Returns whether this step changes nothing but its own host, and that only with commands and uploads. Such a step shares the
-     * run's readings of the hosts, unless it has effects. Any other step reads afresh, and so do the steps after it.
+     * Returns whether this step changes only its own host, and only through commands and uploads.
+     *
+     * <p>A run caches what it has read from the hosts. A step that returns true and declares no {@link #effects} may
+     * use that cache. Any other step reads the hosts again, and so do the steps after it.
      */
     default boolean changesOnlyItsHost() {
         return false;

@@ -39,14 +39,17 @@ public interface StepGraph {
     /** Makes {@code later} start only after {@code earlier} has completed. If that is impossible, the planner refuses the plan. */
     void require(Node later, Node earlier);
 
-    /** Makes {@code later} start only after {@code earlier} has completed, unless that would form a cycle. Returns whether it does. */
+    /**
+     * Makes {@code later} start only after {@code earlier} has completed, unless that would form a cycle. Returns false
+     * if the edge was left out for that reason.
+     */
     boolean prefer(Node later, Node earlier);
 
     default void preferAll(Collection<Node> later, Node earlier) {
         later.forEach(node -> prefer(node, earlier));
     }
 
-    /** Returns steps that {@code later} comes after: at least those that it waits for directly. */
+    /** Returns the steps that {@code later} waits for directly. The result may also include indirect predecessors. */
     default List<Node> predecessors(Node later) {
         return steps().stream().filter(earlier -> comesAfter(later, earlier)).toList();
     }
@@ -54,7 +57,10 @@ public interface StepGraph {
     /** Returns whether {@code later} is already ordered after {@code earlier}, directly or transitively. */
     boolean comesAfter(Node later, Node earlier);
 
-    /** Returns a test for the steps that any of these come after. It is cheaper than {@link #comesAfter}, but ignores later edges. */
+    /**
+     * Returns a predicate that accepts each step that at least one of the given steps comes after. It is cheaper than
+     * repeated calls to {@link #comesAfter}, but does not see edges that are added after this call.
+     */
     default Predicate<Node> awaitedBy(Collection<Node> later) {
         Set<String> awaited = steps().stream()
                 .filter(earlier -> later.stream().anyMatch(node -> comesAfter(node, earlier)))

@@ -47,7 +47,10 @@ final class AddressMatcher {
         return found;
     }
 
-    /** Suggests the blocks that have a name that was given without its kind. A host stands for what its block declares. */
+    /**
+     * Suggests addresses for a name that was given without its kind, such as {@code host.web} for {@code web}. If there
+     * is a host of that name, its engine and node are not suggested too.
+     */
     private static Optional<String> withName(String name, Collection<Address> candidates) {
         List<Address> named = candidates.stream()
                 .map(Address::block)

@@ -71,8 +71,11 @@ final class ChangePlanner {
     private final Map<Address, Entries> specs = new HashMap<>();
     private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
     private final Map<Address, Diagnostic> rejectedImports = new HashMap<>();
+    /** The resources that this plan recreates after the old object is gone. Their dependents may be replaced too. */
     private final Set<Address> recreated = new HashSet<>();
+    /** The unreachable resources that are planned anyway, without an error. */
     private final Set<Address> unrefreshed = new HashSet<>();
+
     private final SortedSet<Address> forcedReplacements;
     private final DeferredValues deferredValues;
     private final Map<Address, Entries> plannedOutputs = new HashMap<>();
@@ -106,6 +109,7 @@ final class ChangePlanner {
                         }
                     });
         }
+        // Plan the removal of each stored resource that the topology no longer declares.
         inputs.state().resources().forEach((address, stored) -> {
             if (inputs.desired(address).isEmpty() && !unresolved.mayDeclare(address)) {
                 Change proposed = Kinds.isPassive(address.kind())
@@ -146,12 +150,15 @@ final class ChangePlanner {
         checkLifecycle(address, change);
     }
 
+    /** Plans a resource whose change a Terraform provider decides. See {@link Decisions}. */
     private void planDecided(Resource resource) {
         Address address = resource.address();
         Entries spec = decisions.spec(address, () -> deferredValues.resolveKnown(resource.spec()));
         specs.put(address, spec);
         Change assumed =
-                address.is(Kinds.PROVIDER) ? new Change.NoOp(address) : new Change.Create(address, spec, false);
+                address.is(Kinds.PROVIDER)
+                        ? new Change.NoOp(address)
+                        : new Change.Create(address, spec, /* resumed= */ false);
         Decision decision = decisions.get(assumed, () -> question(address, Optional.empty()));
         changes.put(address, decision.change());
         plannedOutputs.put(address, decision.outputs());
@@ -221,7 +228,7 @@ final class ChangePlanner {
                 if (dependencyRecreated) {
                     markRecreated(address);
                 }
-                yield new Change.Create(address, spec, false);
+                yield new Change.Create(address, spec, /* resumed= */ false);
             }
             case Observed.Unreachable unreachable -> planUnreachable(address, spec, unreachable, resource);
             case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
@@ -239,7 +246,10 @@ final class ChangePlanner {
         };
     }
 
-    /** Explains an object that exists because the state has it under an address that the topology no longer declares. */
+    /**
+     * Returns an error if the object that already exists is skep's own, stored under an address that the topology no
+     * longer declares. That happens when the user renames a block without adding a {@code moved} block.
+     */
     private Optional<Diagnostic> formerAddressError(Address address, Entries spec) {
         return inputs.state().resources().values().stream()
                 .filter(stored -> stored.address().kind().equals(address.kind())
@@ -335,13 +345,14 @@ final class ChangePlanner {
             return new Change.Replace(address, values, spec, differences, createBeforeDestroy, cause.get());
         }
         if (Diffing.of(inputs.types().of(address)).isPartiallyCreated(values)) {
-            return new Change.Create(address, spec, true);
+            return new Change.Create(address, spec, /* resumed= */ true);
         }
+        // The status to assume for an object that exists but is not in the state.
         ResourceStatus defaultStatus = inputs.importId(address).isPresent()
                 ? ResourceStatus.SETTLED
                 : Diffing.of(type).updatesExisting() ? ResourceStatus.CHANGING : ResourceStatus.CREATING;
         return switch (inputs.stored(address).map(ResourceState::status).orElse(defaultStatus)) {
-            case CREATING, REMOVING -> new Change.Create(address, spec, true);
+            case CREATING, REMOVING -> new Change.Create(address, spec, /* resumed= */ true);
             case CHANGING -> new Change.Update(address, values, spec, differences);
             case SETTLED ->
                 differences.isEmpty()
@@ -429,7 +440,7 @@ final class ChangePlanner {
             markRecreated(address);
         }
         boolean inState = inputs.stored(address).isPresent();
-        return new Change.Create(address, spec, inState && !dependencyRecreated);
+        return new Change.Create(address, spec, /* resumed= */ inState && !dependencyRecreated);
     }
 
     private static Diagnostic unreachableError(Address address, Observed.Unreachable unreachable, Resource resource) {

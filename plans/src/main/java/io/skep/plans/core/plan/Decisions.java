@@ -37,7 +37,7 @@ final class Decisions {
     private final Set<Address> undecided = new HashSet<>();
 
     Decisions() {
-        this(new HashMap<>(), new HashMap<>(), false);
+        this(new HashMap<>(), new HashMap<>(), /* collectsQuestions= */ false);
     }
 
     private Decisions(Map<Address, Decision> known, Map<Address, Entries> specs, boolean collectsQuestions) {
@@ -48,19 +48,25 @@ final class Decisions {
 
     /** Starts a pass that notes a question for each resource without a decision. */
     Decisions startCollectingPass() {
-        return new Decisions(known, specs, true);
+        return new Decisions(known, specs, /* collectsQuestions= */ true);
     }
 
-    /** Starts the pass that makes the plan. It assumes the change of a resource without a decision, as validation must. */
+    /**
+     * Starts the pass that makes the plan. This pass notes no questions: a resource without a decision gets the change
+     * that the caller of {@link #get} assumes. Validation relies on that, because it gets no decisions.
+     */
     Decisions startFinalPass() {
-        return new Decisions(known, specs, false);
+        return new Decisions(known, specs, /* collectsQuestions= */ false);
     }
 
     void add(Decision decision) {
         known.put(decision.change().address(), decision);
     }
 
-    /** Returns the spec on which a resource's decision rests, which only the first pass to reach it has to resolve. */
+    /**
+     * Returns the resolved spec on which a resource's decision is based. The first pass that reaches the resource calls
+     * {@code resolver}, and later passes reuse the result.
+     */
     Entries spec(Address address, Supplier<Entries> resolver) {
         return specs.computeIfAbsent(address, _ -> resolver.get());
     }
@@ -71,7 +77,10 @@ final class Decisions {
                 .orElse(List.of());
     }
 
-    /** Returns whether a resource must wait for a later pass, because a dependency of it is undecided. */
+    /**
+     * Returns whether a resource must wait for a later pass, because one of its dependencies is undecided. If so, also
+     * marks the resource as undecided, so that its own dependents wait too.
+     */
     boolean postpones(Resource resource) {
         boolean waits = !undecided.isEmpty() && resource.dependencies().stream().anyMatch(undecided::contains);
         if (waits) {
@@ -80,7 +89,7 @@ final class Decisions {
         return waits;
     }
 
-    /** Leaves a resource undecided for good, and with it all that depends on it. */
+    /** Marks a resource that failed to plan as undecided, so that this pass skips all its dependents. */
     void abandon(Address address) {
         undecided.add(address);
     }
@@ -112,7 +121,11 @@ final class Decisions {
                 .anyMatch(inputs.directives().lifecycle(data)::awaits);
     }
 
-    /** Returns whether the changes so far give a data source other arguments than those that the refresh read it with. */
+    /**
+     * Returns whether the refresh's result for a data source must be discarded. That requires a planned change to one
+     * of its dependencies. The result is then outdated if the refresh got no values, or if the arguments of the data
+     * source or of its provider now differ from the arguments that the refresh used.
+     */
     static boolean isReadOutdated(
             Address data, PlanInputs inputs, Map<Address, Change> changes, Map<Address, Entries> specs) {
         if (changingDependencies(data, inputs, changes).findAny().isEmpty()) {

@@ -106,6 +106,7 @@ final class DefaultPlanContext implements PlanContext {
         return Collections.unmodifiableSortedSet(all);
     }
 
+    /** A resource that the plan covers exists afterward if it is desired. Any other resource stays as it is now. */
     private boolean existsAfterApply(Address address) {
         return changes.containsKey(address)
                 ? specs.containsKey(address)

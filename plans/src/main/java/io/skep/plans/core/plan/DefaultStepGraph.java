@@ -105,7 +105,9 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     /**
-     * Returns the transitive predecessors of some steps. Stops early, with a partial result, once it finds {@code goal}.
+     * Returns the indexes of the transitive predecessors of some steps.
+     *
+     * @param goal the index at which to stop early with a partial result, or -1 to find all predecessors
      */
     private BitSet ancestorsOf(Collection<Node> steps, int goal) {
         BitSet visited = new BitSet();

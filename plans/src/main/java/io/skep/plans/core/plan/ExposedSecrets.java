@@ -21,7 +21,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds values that a state holds in clear although they are sensitive, usually because they were marked later. */
+/**
+ * Finds sensitive values that a state holds in plaintext. This usually happens when the user marks a value as sensitive
+ * after it has been applied.
+ */
 public final class ExposedSecrets {
     private ExposedSecrets() {}
 
@@ -39,7 +42,10 @@ public final class ExposedSecrets {
                 .toList();
     }
 
-    /** Returns the state that a plan was made from, with everything marked that the plan treats as sensitive. */
+    /**
+     * Returns a copy of the state that a plan was made from. In the copy, each value that the plan treats as sensitive
+     * is marked as sensitive.
+     */
     public static State marked(State state, Plan plan) {
         TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
         plan.desired()
@@ -81,6 +87,7 @@ public final class ExposedSecrets {
         List<JournalEntry> entries = new ArrayList<>();
         changes.forEach((address, change) -> inputs.desired(address).ifPresent(desired -> {
             specs.put(address, desired.spec());
+            // Rewrite the stored spec if it exposes a secret, or if its list of ClearSecrets is out of date.
             if (change instanceof Change.NoOp
                     && inputs.stored(address)
                             .filter(stored -> exposes(stored, desired.spec())

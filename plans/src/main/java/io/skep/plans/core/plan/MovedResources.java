@@ -52,6 +52,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 new MoveResolver(topology, entries.isEmpty() ? state : restored.build(), types).resolve();
         List<Diagnostic> diagnostics = new ArrayList<>(moved.diagnostics());
         for (JournalEntry entry : entries) {
+            // The undone replacement may have come from replace_triggered_by. If the triggering change has been
+            // applied, this plan will not replace the resource again, so warn the user.
             if (entry instanceof JournalEntry.Moved(var _, Address to)
                     && !topology.directives().lifecycle(to).triggers().isEmpty()) {
                 diagnostics.add(PlanWarnings.REPLACEMENT_INTERRUPTED
@@ -170,7 +172,10 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                     .isPresent();
         }
 
-        /** A move replaces the record of a create that failed, because no object is behind it. */
+        /**
+         * Returns whether the state has a resource at an address. The entry of a failed create does not count, because
+         * it has no real object. A move overwrites such an entry.
+         */
         private static boolean isOccupied(StateBuilder builder, Address address) {
             return builder.resource(address)
                     .filter(stored -> !stored.isFailedCreate())
@@ -185,7 +190,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
 
         /**
          * Returns whether the move renames a block that only generates other resources, such as a stack. Such a block
-         * has no state entry to move.
+         * has no state entry to move. It is recognized by the names of the generated resources, such as
+         * {@code shop_web} for the stack {@code shop}.
          */
         private boolean renamesCompositeBlock(Move move) {
             return !move.from().isModule()

@@ -27,12 +27,12 @@ public final class OperationPlan {
         SortedSet<String> predecessors = new TreeSet<>();
         for (Step step : steps) {
             String id = "operation/" + (planned.size() + 1);
-            planned.add(new PlannedStep(id, step, predecessors, false, ResourceStatus.SETTLED, List.of()));
+            planned.add(new PlannedStep(id, step, predecessors, /* completesChange= */ false, ResourceStatus.SETTLED, List.of()));
             predecessors = new TreeSet<>(List.of(id));
         }
         return new Plan(
                         state.topology(),
-                        "",
+                        /* digest= */ "",
                         state.lineage(),
                         state.serial(),
                         new TreeMap<>(),

@@ -32,8 +32,9 @@ import java.util.function.UnaryOperator;
  *     differs
  * @param outputs the topology's outputs after the apply
  * @param sources the source documents, which together with {@code variables} are used to recompute secrets
- * @param warnings the warnings of the planner. In a plan that a command shows or saves, all that are not accepted.
- * @param acceptances the warnings that the topology accepts, which also holds for those that the apply raises
+ * @param warnings the planner's warnings. Before a command shows or saves the plan, it replaces them with all warnings
+ *     that the topology does not accept.
+ * @param acceptances the warnings that the topology accepts. They also cover warnings that are raised during the apply.
  * @param metadata the plan's mode, state updates, imports, conditions and checks
  */
 public record Plan(
@@ -175,7 +176,11 @@ public record Plan(
                 steps.stream().flatMap(step -> step.effects().stream()).toList());
     }
 
-    /** Returns a copy whose steps have declared their effects from what the plan itself holds, for a plan that no planner made just now. */
+    /**
+     * Returns a copy in which each step's effects are computed from the contents of this plan. This is for plans that
+     * did not get their effects from the planner: an {@link OperationPlan}, or a plan that was saved in an older
+     * format.
+     */
     Plan withDeclaredEffects() {
         PlanContext context = new PlanIndex(this);
         List<PlannedStep> declared = steps.stream()

@@ -144,7 +144,10 @@ public final class PlanFile {
         AtomicFile.write(file, encryption.encrypt(context, toBytes(plan, types)));
     }
 
-    /** Other tools take their configuration as an argument, so say so if that is what the user passed. */
+    /**
+     * Reads a plan file. Users of other tools may pass a topology, a Compose file or a variable file instead, as in
+     * {@code skep apply main.hcl}. For those, throws an error that says what to run.
+     */
     private static byte[] readUnlessOtherFile(Path file) throws IOException {
         String notAPlan = file + " is not a saved plan, which `skep plan -out=FILE` writes. ";
         if (Files.isDirectory(file)) {
@@ -186,6 +189,7 @@ public final class PlanFile {
         try {
             String name = file.toString();
             byte[] document = encryption.decrypt(DOCUMENT.contentKey(), readUnlessOtherFile(file), name);
+            // Only writing computes digests of secrets, so reading needs no lineage for the SecretDigest.
             ChecksummedDocument.Versioned<Plan> saved =
                     DOCUMENT.readVersioned(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
             return saved.format() < FIRST_FORMAT_WITH_EFFECTS ? saved.content().withDeclaredEffects() : saved.content();

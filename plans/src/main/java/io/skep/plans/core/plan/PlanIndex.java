@@ -16,9 +16,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Looks up what a plan says about a resource. As a context, it knows only the resources that the plan covers. */
+/**
+ * Looks up what a finished plan says about a resource. It also serves as a {@link PlanContext}, which knows only the
+ * resources that the plan covers.
+ */
 public final class PlanIndex implements PlanContext {
 
+    /** The fingerprint that a plan stores for every unreachable resource, whatever the reason. */
     private static final String UNREACHABLE =
             ObservedFingerprint.of(new Observed.Unreachable(""), new SecretDigest(""));
 

@@ -21,7 +21,8 @@ import java.util.TreeMap;
  * @param imports the import ID of each imported resource
  * @param conditions the conditions of the planned resources, resolved as far as possible
  * @param checks the topology's checks, resolved as far as possible
- * @param forecasts what the order rules expect the plan to cause besides its changes, and the ignored fields that the refresh was told
+ * @param forecasts what the order rules expect the plan to cause besides its changes, such as services that restart. Also
+ *     holds the {@code ignore_changes} fields that the refresh was given, so that apply can repeat the same refresh.
  * @param moduleInputs the source and the arguments of each instance of a shipped module, by its path
  */
 public record PlanMetadata(
@@ -38,7 +39,7 @@ public record PlanMetadata(
     /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE = new PlanMetadata(
             PlanOptions.Mode.NORMAL,
-            false,
+            /* refreshSkipped= */ false,
             List.of(),
             new TreeMap<>(),
             new TreeMap<>(),

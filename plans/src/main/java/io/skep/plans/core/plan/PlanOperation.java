@@ -70,7 +70,7 @@ public final class PlanOperation {
                     new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
             RepeatedReads reads = new RepeatedReads();
             State state = options.isDestroy() && hasComputedProtection(topology)
-                    ? StoredValues.withCurrentData(topology, loaded, false, context)
+                    ? StoredValues.withCurrentData(topology, loaded, /* fallsBackToState= */ false, context)
                     : loaded;
             Round round = new PlanRounds(context, planner(state), state, options)
                     .run(topology, current -> refresh(current, state, options, reads));
@@ -86,7 +86,11 @@ public final class PlanOperation {
         }
     }
 
-    /** A rule reads the specs of many resources, so only the value tells whose field it needed. */
+    /**
+     * Adds the names of the affected resources to an error about a field that is unknown. A rule reads the specs of
+     * many resources, so the error does not say whose field it was. This method finds the resources in which a field of
+     * that name waits for the same outputs.
+     */
     private static UnknownFieldException located(UnknownFieldException failure, Topology topology) {
         Set<Value.Origin> origins = OpaqueValues.origins(
                 failure.fields().stream().map(UnknownField::value).toList());
@@ -121,7 +125,10 @@ public final class PlanOperation {
         return plan(round, empty, options, List.of());
     }
 
-    /** A destroy reads no data source, unless {@code prevent_destroy} may depend on one. The state's copy may be out of date. */
+    /**
+     * Returns whether any {@code prevent_destroy} may depend on a data source. A destroy normally reads no data
+     * sources. In this case it must, because their values in the state may be out of date.
+     */
     private static boolean hasComputedProtection(Topology topology) {
         return topology.directives().blocks().stream()
                 .anyMatch(block -> !block.location().isEmpty()
@@ -192,8 +199,10 @@ public final class PlanOperation {
     }
 
     /**
-     * With its lineage stored, planning again produces an identical plan. But an unencrypted state, even an empty one, would be
-     * rejected once the user has set the key that the plan asks for.
+     * Stores an empty state with its new lineage, so that planning again produces an identical plan.
+     *
+     * <p>Stores nothing if the plan was refused because it needs an encrypted state. The user will set an encryption
+     * key next, and skep would then reject an unencrypted state, even an empty one.
      */
     private void storeLineage(State state, PlanResult draft) {
         if (draft.diagnostics().list().stream().noneMatch(DiagnosticKind.ENCRYPTION_REQUIRED::matches)) {
@@ -210,6 +219,8 @@ public final class PlanOperation {
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()), reads)
                 .refresh(moved, desired, topology.name(), directives, options.refresh());
+        // A partial plan, or one with an unreachable engine, may leave out the loading of image archives. The planner
+        // then needs to know which services use a preloaded image.
         boolean mayOmitLoads = options.isPartial()
                 || refresh.observed().entrySet().stream()
                         .anyMatch(found -> UnreachableArchives.isUnreachableEngine(found.getKey(), found.getValue()));

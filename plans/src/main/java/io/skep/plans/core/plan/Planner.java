@@ -148,6 +148,7 @@ public final class Planner {
                 .flatMap(List::stream)
                 .distinct()
                 .forEach(diagnostics::add);
+        // If blocks only lack values and the plan has other errors, those errors are the likely cause. Show only those.
         if (!diagnostics.hasErrors() || !unresolved.onlyAwaitsValues()) {
             evaluation.forEach(diagnostics::add);
         }
@@ -293,7 +294,7 @@ public final class Planner {
         SortedMap<Address, String> imported = refreshOnly ? new TreeMap<>() : importIds(inputs, selected);
         PlanMetadata metadata = new PlanMetadata(
                 inputs.options().mode(),
-                false,
+                /* refreshSkipped= */ false,
                 entries,
                 imported,
                 new TreeMap<>(),
@@ -411,6 +412,7 @@ public final class Planner {
         StepGraphBuilder builder = new StepGraphBuilder(inputs, selected, context);
         DefaultStepGraph graph = builder.build();
         context.declareEffects(graph);
+        // The order omits the steps that a cycle blocks. The rules run only if there is no cycle.
         if (graph.topologicalOrder().size() == graph.steps().size()) {
             for (OrderRule rule : rules) {
                 if (rule.stage() != OrderRule.Stage.VERIFICATION || !diagnostics.hasErrors()) {
@@ -461,7 +463,8 @@ public final class Planner {
 
     private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
         TreeMap<Address, String> fingerprints = new TreeMap<>();
-        // The plan holds what it took from a data source, which may well answer differently each time.
+        // Data sources and provider configurations get no fingerprint. A data source may answer differently each time,
+        // which would make every plan stale, and the plan already holds the values that it uses.
         selected.stream()
                 .filter(address -> !Kinds.isPassive(address.kind()))
                 .forEach(address ->

@@ -40,13 +40,16 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         inputs.outputs(address),
                         resource.dependencies(),
                         settled ? ResourceStatus.SETTLED : ResourceStatus.CHANGING,
-                        0)));
+                        /* pendingSerial= */ 0)));
             }
         });
         return entries;
     }
 
-    /** Returns the entries that store a new {@link SkipDestroy} of unchanged resources. It must be there before the block goes. */
+    /**
+     * Returns an entry for each unchanged resource whose {@code destroy = false} was added or removed. The state must
+     * have this {@link SkipDestroy} mark before the user deletes the block, or the object would be destroyed.
+     */
     List<JournalEntry> skipDestroyEntries(SortedMap<Address, Change> changes) {
         List<JournalEntry> entries = new ArrayList<>();
         inputs.desired()
@@ -59,7 +62,11 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
         return entries;
     }
 
-    /** A host is reached by its stored spec, so that cannot hold the unknown address of a VM that the plan changes. */
+    /**
+     * Returns the spec to store for an imported resource, which is normally its desired spec. skep connects to a host
+     * with its stored spec, so that spec must not hold unknown values, such as the address of a VM that this plan
+     * changes. Such a host is stored with its observed values instead.
+     */
     private Entries importedSpec(Resource resource) {
         return resource.address().is(Kinds.HOST)
                         && OpaqueValues.containsUnknown(resource.spec())
@@ -97,7 +104,11 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         address, replace.before(), inputs.outputs(address), resource.dependencies())));
     }
 
-    /** Returns an entry for each import, with its observed values as the spec, and for the providers that it may need. */
+    /**
+     * Returns the entries of an import-only plan. Each imported resource is stored with its observed values as its
+     * spec, except that a provider's resource keeps its desired spec. Provider configurations and data sources that are
+     * not in the state yet are stored too, because an imported resource may need them.
+     */
     List<JournalEntry> observedImportEntries() {
         List<JournalEntry> entries = new ArrayList<>();
         inputs.desired().forEach((address, resource) -> {
@@ -117,7 +128,7 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
     private Entries observedSpec(Resource resource, Entries values) {
         List<Difference> differences = inputs.differ()
                 .differences(inputs.types().of(resource.address()).schema(), resource.spec(), Entries.NONE, values);
-        return ObservedOverlay.apply(resource.spec(), differences, values, false);
+        return ObservedOverlay.apply(resource.spec(), differences, values, /* observedIsAfter= */ false);
     }
 
     /** Returns an entry for each stored resource whose observed state differs from the stored one. */
@@ -149,10 +160,11 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         ? Optional.empty()
                         : Optional.of(new JournalEntry.Settled(ResourceState.settled(
                                 address,
-                                ObservedOverlay.apply(stored.spec(), differences, values, true),
+                                ObservedOverlay.apply(stored.spec(), differences, values, /* observedIsAfter= */ true),
                                 mergedOutputs,
                                 stored.dependencies())));
             }
+            // A missing resource stays in the state while it has leftovers, so that a destroy can still remove them.
             case Observed.Absent(String leftovers) ->
                 leftovers.isEmpty() ? Optional.of(new JournalEntry.Gone(address)) : Optional.empty();
             case Observed.Foreign _, Observed.Unreachable _ -> Optional.empty();

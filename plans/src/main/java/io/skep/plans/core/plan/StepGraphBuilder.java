@@ -75,7 +75,7 @@ final class StepGraphBuilder {
                         node.id(),
                         node.step(),
                         graph.predecessorIds(node),
-                        graph.steps(node.step().address()).getLast().id().equals(node.id()),
+                        /* completesChange= */ graph.steps(node.step().address()).getLast().id().equals(node.id()),
                         statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING),
                         node.effects()))
                 .toList();
@@ -123,13 +123,13 @@ final class StepGraphBuilder {
                 if (inputs.observed(address) instanceof Observed.Present) {
                     steps.addAll(Sequencing.of(type(address)).stepsBeforeForgetting(forget, context));
                 }
-                steps.add(new StateOnlyStep(address, true));
+                steps.add(new StateOnlyStep(address, /* forget= */ true));
                 destroySteps.put(address, addChain(address, steps, ResourceStatus.REMOVING));
             }
             case Change.Replace replace
             when replace.createBeforeDestroy() -> {
                 Address deposed = inputs.nextDeposedAddress(address);
-                Change.Create create = new Change.Create(address, replace.after(), false);
+                Change.Create create = new Change.Create(address, replace.after(), /* resumed= */ false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
                 destroySteps.put(
                         address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
@@ -139,7 +139,7 @@ final class StepGraphBuilder {
                 destroySteps.put(
                         address,
                         addChain(address, type(address).deleteSteps(delete, context), ResourceStatus.REMOVING));
-                Change.Create create = new Change.Create(address, replace.after(), false);
+                Change.Create create = new Change.Create(address, replace.after(), /* resumed= */ false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
             }
         }
@@ -164,7 +164,7 @@ final class StepGraphBuilder {
         Address current = deposed.withoutDeposedSuffix();
         List<Step> steps = type(current).deleteSteps(Change.Delete.ofDeposed(current, before), context);
         return steps.isEmpty()
-                ? List.of(new StateOnlyStep(deposed, true))
+                ? List.of(new StateOnlyStep(deposed, /* forget= */ true))
                 : steps.stream()
                         .<Step>map(step -> new DeposedStep(deposed, step))
                         .toList();
@@ -179,6 +179,9 @@ final class StepGraphBuilder {
         return steps.isEmpty() ? List.of(new StateOnlyStep(change.address(), change instanceof Change.Delete)) : steps;
     }
 
+    /**
+     * Adds steps that run one after another, following any steps that the resource already has. Returns the new nodes.
+     */
     private List<Node> addChain(Address address, List<Step> steps, ResourceStatus status) {
         List<Node> chain = new ArrayList<>();
         List<Node> existing = graph.steps(address);
@@ -207,6 +210,7 @@ final class StepGraphBuilder {
         List<Node> destroy = destroySteps.getOrDefault(address, List.of());
         SortedSet<Address> dependencies =
                 inputs.desired(address).map(Resource::dependencies).orElse(Collections.emptySortedSet());
+        // Create or update the resource after its desired dependencies.
         for (Address dependency : dependencies) {
             if (!survivesReplacement(address, dependency)
                     && Sequencing.of(type(address)).waitsFor(context.change(dependency))) {
@@ -215,14 +219,18 @@ final class StepGraphBuilder {
         }
         for (Address dependency : context.storedDependencies(address)) {
             List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
+            // Destroy the resource before the dependency that it had at the last apply.
             if (!outlivesReplacement(address, dependency) && !isReplacedJumpHost(address, dependency)) {
                 link(dependencyDestroy, destroy);
             }
+            // Update the resource before destroying the dependency's deposed instances, which it may still use.
             if (isChangedInPlace(address)) {
                 deposedAddresses
                         .getOrDefault(dependency, List.of())
                         .forEach(deposed -> link(destroySteps.getOrDefault(deposed, List.of()), createOrUpdate));
             }
+            // Update the resource before destroying a dependency that it drops, or the old instance of a dependency that
+            // is replaced with create_before_destroy.
             if (isChangedInPlace(address)
                     && Sequencing.of(type(address)).waitsFor(context.change(dependency))
                     && (!dependencies.contains(dependency) || isCreateBeforeDestroy(dependency))) {

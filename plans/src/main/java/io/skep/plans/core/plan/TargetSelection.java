@@ -37,10 +37,12 @@ import java.util.stream.Stream;
 /**
  * Selects the resources that a plan covers.
  *
- * <p>With {@code -target}, these are the targets, their dependencies, and the dependents that cannot outlive one of those that is
- * destroyed or replaced (guarantee 20). A service with a preloaded image also needs the nodes to load their archives.
- * With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
- * any of their dependencies that would otherwise be destroyed.
+ * <p>With {@code -target}, the plan covers the targets and their dependencies. If it destroys or replaces one of these
+ * resources, it also covers the dependents that cannot outlive that resource (guarantee 20). If it covers a service
+ * with a preloaded image, it also covers the engines that must load the image's archive.
+ *
+ * <p>With {@code -exclude}, the plan covers everything but the excluded resources and their dependents. It also leaves
+ * out each dependency of those resources that it would otherwise destroy.
  */
 final class TargetSelection {
     private static final int MAX_LISTED = 5;
@@ -216,7 +218,8 @@ final class TargetSelection {
                             .filter(dependent -> goesWith(dependent, address))
                             .forEach(queue::add);
                 }
-                // A backup is part of its volume's block, and fails on a host that the volume has left.
+                // Select a volume's backup along with the volume. Both come from one block, and if the volume moved
+                // alone, the backup would fail on the old host.
                 if (address.is(Kinds.VOLUME)
                         && (targets.contains(address) || !(changes.get(address) instanceof Change.NoOp))) {
                     queue.add(address.as(Kinds.BACKUP));
@@ -268,9 +271,12 @@ final class TargetSelection {
     /** Returns whether a dependent must be in the plan that destroys or replaces one of its dependencies. */
     private boolean goesWith(Address dependent, Address dependency) {
         if (!(changes.get(dependent) instanceof Change.Replace replace)) {
+            // A dependent that is removed anyway goes along, except a provider's resource whose dependency is only
+            // replaced.
             return isRemoved(dependent)
                     && !(Kinds.isFromProvider(dependent.kind()) && changes.get(dependency) instanceof Change.Replace);
         }
+        // A dependent that is replaced goes along only if this dependency forces its replacement.
         ResourceType type = inputs.types().of(dependent);
         Stream<Resource> stored = inputs.stored(dependent).stream()
                 .map(state -> new Resource(dependent, state.spec(), state.dependencies(), ""));
@@ -282,6 +288,7 @@ final class TargetSelection {
                         .anyMatch(Difference::forcesReplacement);
     }
 
+    /** Returns whether the dependents of a resource can stay while the resource is destroyed or replaced. */
     private boolean dependentsOutlive(Address address) {
         return !(changes.get(address) instanceof Change.Forget)
                 && !Sequencing.of(inputs.types().of(address)).replacesDependents();

@@ -98,7 +98,7 @@ public final class Refresher {
      */
     public RefreshSnapshot refresh(State state, SortedMap<Address, Resource> desired, String topology)
             throws InterruptedException {
-        return new RefreshRun(state, desired, state.ownership(topology), Directives.NONE, true, false).refresh();
+        return new RefreshRun(state, desired, state.ownership(topology), Directives.NONE, /* readStored= */ true, /* pinSpecs= */ false).refresh();
     }
 
     /**
@@ -113,7 +113,7 @@ public final class Refresher {
             Directives directives,
             boolean readStored)
             throws InterruptedException {
-        return new RefreshRun(state, desired, state.ownership(topology), directives, readStored, true).refresh();
+        return new RefreshRun(state, desired, state.ownership(topology), directives, readStored, /* pinSpecs= */ true).refresh();
     }
 
     /** Returns a context for further reads, based on the results of a refresh. */
@@ -121,7 +121,10 @@ public final class Refresher {
         return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observed());
     }
 
-    /** Some types report a spec as what they observed, and the owner is no part of the object. */
+    /**
+     * Removes {@link ResourceState#DECLARED_BY} from a spec. Some types return the spec as their observed values, and
+     * this attribute is only skep's bookkeeping, not a property of the real object.
+     */
     private static Entries withoutOwner(Entries spec) {
         return spec.with(ResourceState.DECLARED_BY, Value.NOTHING);
     }
@@ -155,7 +158,7 @@ public final class Refresher {
                     outputs,
                     observed,
                     new RefreshCache(),
-                    address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
+                    /* absentFromTopology= */ address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
                     desired);
         }
 
@@ -187,7 +190,7 @@ public final class Refresher {
                     rule.survey(view, new OrderRule.SurveyScope(this::desiredSpecs, context.parallelism()))
                             .ifPresent(surveys::add);
                 } catch (RemoteException e) {
-                    // A plan may be the way to repair what failed here. The rule says what it could not know.
+                    // Only warn, because the user may need this plan to repair whatever made the survey fail.
                     view.progress("warning: the plan's impact may be incomplete: " + FailureMessage.of(e));
                 }
             }
@@ -263,6 +266,11 @@ public final class Refresher {
             }
         }
 
+        /**
+         * Reads a provider's resource or data source. One plan may refresh several times, so an earlier result is
+         * reused if the inputs of the read are the same. A data source that waits for a missing dependency is not read,
+         * and counts as absent.
+         */
         private Observed readOnce(Resource resource, RefreshTarget target) throws InterruptedException {
             Address address = resource.address();
             if (address.is(Kinds.DATA)
@@ -325,11 +333,13 @@ public final class Refresher {
             observed.put(address, observation);
         }
 
+        /** Returns what a resource type needs to read a resource: its desired spec, stored spec and stored outputs. */
         private RefreshTarget target(Address address, Optional<Resource> resource) {
             Optional<ResourceState> stored =
                     Optional.ofNullable(state.resources().get(address));
             DeferredValues values = view.deferredValues();
-            // A provider configuration that is only in the state is still in use, with its secrets.
+            // A provider configuration that has left the topology is still needed for its stored resources. So its
+            // stored spec serves as the desired spec, with the secrets recomputed.
             Optional<Entries> spec = resource.map(Resource::spec)
                     .or(() -> stored.filter(_ -> address.is(Kinds.PROVIDER)).map(ResourceState::spec))
                     .map(given -> values.resolveKnown((Entries) values.unmask(given)));
@@ -344,7 +354,14 @@ public final class Refresher {
                     stored.filter(ResourceState::isPending).isPresent());
         }
 
-        /** Puts the desired secrets in place of their stored digests, because a type reads by the stored spec. */
+        /**
+         * Replaces each digest in a stored value with the desired value that has the same digest. The state holds only
+         * digests of secrets, but a type needs the real values when it reads a resource by its stored spec. A digest
+         * that matches no desired value stays as it is.
+         *
+         * @param samePlace the desired value at the same path as {@code stored}
+         * @param spec the whole desired spec, all of whose secrets are tried
+         */
         private Value recall(Value stored, Value samePlace, Entries spec) {
             if (stored instanceof Entries(var entries)) {
                 TreeMap<String, Value> recalled = new TreeMap<>(entries);
@@ -362,7 +379,8 @@ public final class Refresher {
                 return stored;
             }
             SecretDigest digests = new SecretDigest(state.lineage());
-            // Release 0.2.0 stored digests of values that are plain by now, such as a host's address.
+            // Also try the plain value at the same path. Release 0.2.0 stored digests of some values that are now
+            // stored in plaintext, such as a host's address.
             return Stream.concat(
                             OpaqueValues.leaves(spec).filter(Value.Secret.class::isInstance),
                             Stream.of(samePlace)

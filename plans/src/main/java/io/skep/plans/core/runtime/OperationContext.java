@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *
  * @param directory the topology's directory
  * @param dataDirectory the directory for skep's own files for this topology
- * @param rules the order rules, in the order in which they are applied
+ * @param rules the order rules; the planner applies them in the order of their stages
  * @param credentials the registry credentials stored on the local machine
  * @param environment looks up the environment variables with which skep was started
  * @param lineageGenerator generates the UUID of a new state

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param locked whether the run held the state lock
  * @param ended empty if the run did not record its end
  * @param omittedChanges the number of changes beyond {@link #MAX_CHANGES}
- * @param findings what the run found when it read back, the most pressing first; at most as many as changes
+ * @param findings what the run found by reading the cluster before and after its steps, the most pressing first; at
+ *     most {@link #MAX_CHANGES}
  */
 public record RunRecord(
         long serial,
@@ -65,12 +66,12 @@ public record RunRecord(
                 Optional.empty(),
                 Outcome.RUNNING,
                 List.of(),
-                0,
+                /* omittedChanges= */ 0,
                 List.of());
     }
 
     public RunRecord withChanges(List<RunChange> planned) {
-        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, 0, findings);
+        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
     }
 
     public RunRecord withFindings(List<RunFinding> found) {

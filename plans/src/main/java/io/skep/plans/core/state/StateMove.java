@@ -84,6 +84,11 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         return new StateMove(moves, applyMoves(moves, state));
     }
 
+    /**
+     * Returns the resources that depend on {@code source}, directly or through each other, and whose addresses differ
+     * from its address only in their kind. For a host, these are its engine and its node. A provider's resource has
+     * none.
+     */
     private static SortedSet<Address> dependentsFromSameBlock(Address source, State state) {
         SortedSet<Address> dependents = new TreeSet<>(List.of(source));
         boolean added = !Kinds.isFromProvider(source.kind());

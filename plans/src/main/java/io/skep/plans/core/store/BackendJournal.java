@@ -67,7 +67,8 @@ final class BackendJournal implements Journal {
     public synchronized void close(State state) {
         appender.close();
         fence.checkHeld();
-        // Before the snapshot, whose absence makes the next run complete the record.
+        // Finish the history's record before writing the snapshot. The next run completes an unfinished record only if
+        // the snapshot is missing, so a kill in the other order would leave the record unfinished for good.
         recorder.finish();
         snapshotWriter.accept(state);
         fence.checkHeld();

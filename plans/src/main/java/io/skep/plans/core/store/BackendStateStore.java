@@ -163,7 +163,7 @@ public class BackendStateStore implements StateStore {
 
     @Override
     public final State replace(State before, State after) {
-        Journal journal = openJournal(before, after.topology(), "");
+        Journal journal = openJournal(before, after.topology(), /* planChecksum= */ "");
         journal.announce(RunChange.between(before, after));
         List<JournalEntry> entries = new ArrayList<>();
         before.resources().keySet().stream()
@@ -243,7 +243,10 @@ public class BackendStateStore implements StateStore {
         return history;
     }
 
-    /** Sets who the history names for this store's runs. The supplier is called only if the state changes. */
+    /**
+     * Sets the origin, such as the command and the user, that the history records for this store's runs. The supplier
+     * is called only if the state changes.
+     */
     public final void attributeTo(Supplier<RunOrigin> newOrigin) {
         origin = Optional.of(newOrigin);
     }
@@ -265,7 +268,7 @@ public class BackendStateStore implements StateStore {
         keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);
         changeListener.run();
-        JournalEntry.Opened opened = openedEntry(next.lineage(), next.topology(), "");
+        JournalEntry.Opened opened = openedEntry(next.lineage(), next.topology(), /* planChecksum= */ "");
         List<JournalEntry> entries = List.of(opened, new JournalEntry.Closed("complete"));
         try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial))
                 .orElseThrow(BackendStateStore::concurrentChangeError)) {
@@ -354,7 +357,7 @@ public class BackendStateStore implements StateStore {
 
     private RunRecord newRun(long serial, JournalEntry.Opened opened) {
         RunOrigin runOrigin =
-                origin.map(Supplier::get).orElseGet(() -> new RunOrigin(opened.operation(), "", "", "", ""));
+                origin.map(Supplier::get).orElseGet(() -> new RunOrigin(opened.operation(), /* user= */ "", /* machine= */ "", /* job= */ "", /* version= */ ""));
         return RunRecord.begin(serial, runOrigin, heldLock.isPresent(), opened);
     }
 

@@ -15,12 +15,12 @@ public record DecoratedStore(StateStore store, UnaryOperator<State> onLoad, bool
 
     /** Returns a store that rewrites the local file paths in each loaded state for the current user. */
     public static StateStore localized(StateStore store, UnaryOperator<State> localize) {
-        return new DecoratedStore(store, localize, true);
+        return new DecoratedStore(store, localize, /* locks= */ true);
     }
 
     /** Returns a store that never locks, for {@code -lock=false}. */
     public static StateStore unlocked(StateStore store) {
-        return new DecoratedStore(store, UnaryOperator.identity(), false);
+        return new DecoratedStore(store, UnaryOperator.identity(), /* locks= */ false);
     }
 
     @Override

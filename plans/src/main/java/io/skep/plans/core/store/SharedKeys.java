@@ -40,7 +40,10 @@ public final class SharedKeys {
     private final KeyDirectory directory;
     private final KeyUsage usage;
     private final List<Diagnostic> warnings = new ArrayList<>();
+
+    /** The numbers of the backend's bundles that could be decrypted and have this lineage. The next save deletes them. */
     private final List<Long> readableVersions = new ArrayList<>();
+
     private SortedMap<String, String> backendFiles = new TreeMap<>();
     private long latestVersion;
     private Runnable uploader = () -> {};
@@ -67,7 +70,7 @@ public final class SharedKeys {
 
     /** Restores the keys of a state that is too damaged to load. */
     synchronized void restoreAfterSalvage(State state) {
-        download(state.lineage(), false);
+        download(state.lineage(), /* locked= */ false);
     }
 
     /**
@@ -75,7 +78,7 @@ public final class SharedKeys {
      * off, downloads the keys and removes them from the backend.
      */
     synchronized void reencrypt(State state, LockFence fence) {
-        download(state.lineage(), true);
+        download(state.lineage(), /* locked= */ true);
         if (encryption.isEnabled()) {
             SortedMap<String, String> files = withLocalAdditions(state);
             if (!files.isEmpty() || !readableVersions.isEmpty()) {
@@ -153,13 +156,14 @@ public final class SharedKeys {
      */
     public synchronized void importKeys(String exported, String name) {
         KeyBundle bundle = KeyBundle.decrypt(exported.getBytes(StandardCharsets.UTF_8), name, encryption);
-        download(bundle.lineage(), true);
+        download(bundle.lineage(), /* locked= */ true);
         SortedMap<String, String> files = new TreeMap<>(bundle.files());
         files.putAll(backendFiles);
-        directory.restore(new KeyBundle(bundle.lineage(), files), Set.of(), true);
+        directory.restore(new KeyBundle(bundle.lineage(), files), /* synced= */ Set.of(), /* locked= */ true);
         directory.markSynced(new KeyBundle(bundle.lineage(), backendFiles));
     }
 
+    /** Uploads the key files that are new or differ from {@code before}, and then updates {@code before} to match. */
     private synchronized void uploadChanges(State state, SortedMap<String, String> before, LockFence fence) {
         SortedMap<String, String> current = directory.read();
         if (current.equals(before)) {
@@ -180,8 +184,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Removes keys from the backend that are missing locally and that no resource needs. A local deletion alone may be
-     * a mistake.
+     * Removes a key from the backend if it is missing locally and no resource needs it. Both must hold, because the
+     * local file may have been deleted by mistake.
      */
     private synchronized void removeUnused(State state, LockFence fence) {
         Set<String> local = directory.read().keySet();
@@ -210,13 +214,14 @@ public final class SharedKeys {
             return;
         }
         Set<String> synced = directory.syncedVersions();
-        Optional<KeyBundle> bundle = readLatestBundle(lineage, true);
+        Optional<KeyBundle> bundle = readLatestBundle(lineage, /* retry= */ true);
         if (bundle.isEmpty()) {
             return;
         }
         backendFiles = bundle.get().files();
         try {
-            // Without encryption, local changes are never uploaded, so the backend's copy may be the outdated one.
+            // Without encryption, local changes are never uploaded, so the backend's copy may be the outdated one. In
+            // that case, restore as if unlocked, which keeps local changes.
             warnings.addAll(directory.restore(bundle.get(), synced, locked && encryption.isEnabled()));
         } catch (UncheckedIOException e) {
             if (locked) {
@@ -240,7 +245,8 @@ public final class SharedKeys {
             String name = ObjectName.KEYS.of(number);
             Optional<byte[]> bytes = backend.read(name);
             if (bytes.isEmpty() && found.isEmpty() && retry) {
-                return readLatestBundle(lineage, false); // a running apply has replaced it
+                // A running apply has replaced the bundle since the listing.
+                return readLatestBundle(lineage, /* retry= */ false);
             }
             try {
                 Optional<KeyBundle> bundle = bytes.map(

@@ -93,7 +93,10 @@ public final class StateCodec {
         return encryptRun(serial, encryption.decrypt(RUN_DOCUMENT.contentKey(), bytes, name));
     }
 
-    /** The context has no lineage, because the history continues when a state of another lineage is pushed. */
+    /**
+     * Encrypts the record of a run. Its encryption context has an empty lineage, because the history must stay readable
+     * after the user pushes a state of another lineage.
+     */
     private byte[] encryptRun(long serial, byte[] document) {
         return encryption.encrypt(new EncryptionContext(RUN_DOCUMENT.contentKey(), "", serial), document);
     }
@@ -123,6 +126,10 @@ public final class StateCodec {
         }
     }
 
+    /**
+     * Returns the JSON codec that salts the digests of secrets with a lineage. Callers pass an empty lineage when they
+     * only read, or when what they write holds no secrets.
+     */
     private StoredJson json(String lineage) {
         return jsonByLineage.computeIfAbsent(lineage, salt -> new StoredJson(new SecretDigest(salt), types));
     }

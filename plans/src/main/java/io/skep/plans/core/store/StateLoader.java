@@ -37,6 +37,7 @@ final class StateLoader {
     }
 
     Optional<State> load() {
+        // Another process may delete the listed snapshot before it is read. In that case, list the snapshots again.
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             SortedSet<String> names = backend.names();
             SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);

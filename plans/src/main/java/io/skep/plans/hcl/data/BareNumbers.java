@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
  * {@code 0027} keeps its spelling wherever the schema expects a string. In HCL it is a number, and loses its zeros.
  */
 public final class BareNumbers {
-    /** Marks the warnings of this class. The catalog, which this library cannot see, declares the same ID. */
+    /**
+     * The tag of this class's warnings. skep's catalog of warnings declares the same ID again, because the HCL library
+     * cannot depend on that catalog.
+     */
     public static final WarningTag LOST_DIGITS = new WarningTag("number-loses-digits", Risk.NONE, List.of());
 
     private static final Pattern SPARE_ZEROS = Pattern.compile("0\\d+(\\.\\d+)?|\\d+\\.\\d*0");

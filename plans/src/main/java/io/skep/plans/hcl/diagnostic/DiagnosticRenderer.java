@@ -86,6 +86,7 @@ public final class DiagnosticRenderer {
     private void appendSourceLines(SourceFile source, SourceRange range, List<String> lines) {
         int first = Math.min(range.start().line(), source.lineCount());
         int last = Math.min(range.end().line(), source.lineCount());
+        // A range that ends at the start of a line covers nothing on that line.
         if (last > first && range.end().column() == 1) {
             last--;
         }

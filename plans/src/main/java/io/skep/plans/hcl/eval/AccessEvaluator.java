@@ -35,7 +35,10 @@ import java.util.stream.Stream;
 final class AccessEvaluator {
     private static final String INVALID_INDEX = "Invalid index";
 
-    /** The steps before a part's key: the member, its instance and the section. */
+    /**
+     * The most steps between a {@link CompositeGroup} and the key of one of its parts. In {@code
+     * stack.shop["a"].services.web}, the steps before {@code web} are {@code shop}, {@code ["a"]} and {@code services}.
+     */
     private static final int MAX_STEPS_TO_PART = 3;
 
     private final Evaluator evaluator;
@@ -64,7 +67,12 @@ final class AccessEvaluator {
         return evaluateAttribute(access, scope, List.of());
     }
 
-    /** {@code laterKeys} are those that the rest of the traversal reads from the result. */
+    /**
+     * Evaluates an attribute access that may be part of a longer reference.
+     *
+     * @param laterKeys the keys that the rest of the reference reads from the result. For {@code a.b} in {@code
+     *     a.b.c.d}, they are {@code c} and {@code d}.
+     */
     private Value evaluateAttribute(GetAttribute access, Scope scope, List<Value> laterKeys) {
         if (access.source() instanceof Variable(String name, SourceRange range)
                 && resolveRoot(name, range, scope) instanceof Root.Group group) {
@@ -79,6 +87,7 @@ final class AccessEvaluator {
             return entries.get(access.name());
         }
 
+        // The result is discarded. This only reports an error early; see shapeOf.
         shapeOf(source).ifPresent(shape -> readAttribute(shape, access, scope));
         return strict.apply(
                 access,
@@ -98,6 +107,7 @@ final class AccessEvaluator {
         Value key = evaluator.evaluateOrThrow(access.key(), scope);
         Value source = evaluateSource(access.source(), scope, key, laterKeys);
 
+        // As in evaluateAttribute, this only reports an error early.
         if (!OpaqueValues.isUnknown(key) && !OpaqueValues.isSecret(key)) {
             shapeOf(source)
                     .ifPresent(shape -> strict.run(
@@ -118,7 +128,11 @@ final class AccessEvaluator {
                 operands -> element(operands.get(0), operands.get(1)));
     }
 
-    /** Reading from the shape of an unknown value fails now if reading from the value is certain to fail later. */
+    /**
+     * Returns a stand-in for an unknown value whose type, keys or length are already certain, and otherwise empty. An
+     * access that fails on the stand-in is certain to fail on the real value, so the error can be reported before
+     * apply.
+     */
     private static Optional<Value> shapeOf(Value source) {
         if (!(source instanceof Later later)) {
             return Optional.empty();

@@ -60,7 +60,10 @@ final class CallEvaluator {
     /** Whether values are being recomputed from sources that were checked when they were created. */
     private final boolean reevaluating;
 
-    /** Whether a fallback of {@code try} is evaluated only for its type, for which no program may run. */
+    /**
+     * True while {@link #outlineOfTry} evaluates a fallback only to learn its type. {@code program} and {@code
+     * environment} then return an unknown value and read nothing.
+     */
     private boolean inFallback;
 
     CallEvaluator(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
@@ -104,11 +107,13 @@ final class CallEvaluator {
     }
 
     private Value evaluateOrdinary(FunctionCall call, String name, Scope scope) {
+        // A saved expression holds the results of its file-reading calls, keyed by the text of each call. Use that
+        // result instead of reading the file again.
         if (Functions.readsOutside(name)
                 && scope.find(ExpressionPrinter.print(call)).orElse(null) instanceof Root.Plain(Value capturedResult)) {
             return capturedResult;
         }
-        // Terraform's files must work unedited. The time of planning differs in every run too.
+        // Terraform's files must work unedited, so there timestamp() is allowed and means plantimestamp().
         String builtIn = name.equals("timestamp") && call.range().isInTerraformFile() ? "plantimestamp" : name;
         Function function = ProviderCalls.matches(call)
                 ? ProviderCalls.function(evaluator.functions(), call, scope, templates.isRendering())
@@ -135,10 +140,15 @@ final class CallEvaluator {
         return function.looksDeep(arguments) ? OperandDepth.DEEP : OperandDepth.SHALLOW;
     }
 
-    /** Returns as much of a result as the known parts of the arguments, and the outlines of the others, decide. */
+    /**
+     * Calls a function whose arguments are partly unknown, and returns as much of the result as is already certain. It
+     * uses the known parts of the arguments, and the {@link Outline} of each unknown part.
+     */
     private Value callWithUnknown(FunctionCall call, Function function, List<Value> arguments, Scope scope) {
         String name = function.name();
         OperandDepth depth = depthOf(function, arguments);
+        // Case 1: sensitive values hide the structure of the arguments. Reveal their known parts, and call the function
+        // if it then needs no unknown element.
         if (evaluator.isReevaluating()
                 && arguments.stream()
                         .flatMap(OpaqueValues::leaves)
@@ -149,6 +159,7 @@ final class CallEvaluator {
                 return strict.applyToParts(call, scope, arguments, opened, function::call);
             }
         }
+        // Case 2: the function inspects only known arguments and merely passes the others on, so it can run now.
         List<Value> inspected = function.inspected(arguments);
         if (depth == OperandDepth.SHALLOW
                 && inspected.size() < arguments.size()
@@ -158,6 +169,8 @@ final class CallEvaluator {
             return strict.deferParts(call, scope, arguments, result);
         }
 
+        // Case 3: the keys or the length of each unknown argument are certain, and the function needs no more. Call it
+        // with collections of that shape.
         List<Value> shapes = IntStream.range(0, arguments.size())
                 .mapToObj(index -> arguments.get(index) instanceof Value.Later later
                                 && (later.outline().notNull() || !function.acceptsNull(index))
@@ -177,6 +190,7 @@ final class CallEvaluator {
                     ? strict.deferParts(call, scope, arguments, result)
                     : strict.defer(call, scope, arguments, Outline.of(result));
         }
+        // Otherwise, treat it as any other call, which is deferred if the function needs an unknown value.
         return strict.apply(
                 call, call.arguments(), scope, arguments, depth, ResultTypes.of(name, arguments), function::call);
     }
@@ -247,7 +261,8 @@ final class CallEvaluator {
                         : value;
             } catch (EvaluationFailure failure) {
                 if (failure.diagnostics().isEmpty()) {
-                    throw failure; // What it refers to has an error of its own.
+                    // The argument refers to something whose error is already reported. A fallback must not hide that.
+                    throw failure;
                 }
                 failures.add(failure);
             }
@@ -261,7 +276,11 @@ final class CallEvaluator {
         throw EvaluationFailure.combine(failures);
     }
 
-    /** Only a saved expression has all its references at hand, so that evaluating a fallback has no effect on the topology. */
+    /**
+     * Returns what is certain about the result of a deferred {@code try}, whichever argument it ends up returning. That
+     * requires evaluating the fallbacks, so it is done only for a saved expression, whose references are all captured.
+     * In the first evaluation, a fallback's references could have side effects on the topology.
+     */
     private Outline outlineOfTry(Value value, List<Expression> fallbacks, Scope scope) {
         if (!reevaluating) {
             return Outline.NONE;
@@ -336,6 +355,8 @@ final class CallEvaluator {
                     "The function \"" + call.name() + "\" takes only strings, but an argument has another type.",
                     call.range());
         }
+        // The language server runs no program, and may lack a variable that a real run has. There the result is
+        // unknown, unless it is an environment variable that is set.
         boolean isAtHand =
                 unqualifiedName(call).equals("environment") && outside().hasEnvironment(args.getFirst());
         if (!isAtHand && Inspection.leavesUnknown()) {

@@ -43,7 +43,10 @@ final class Captures {
         return captureSource(evaluator, node, scope, ReferenceFinder.scan(node));
     }
 
-    /** Returns the source of an unknown value, which says so if every secret in it passes through {@code nonsensitive}. */
+    /**
+     * Returns the source of an unknown value. If the expression reads secrets only inside {@code nonsensitive}, the
+     * source is marked as disclosed, so that the future value is not treated as sensitive.
+     */
     static Source captureUnknown(Evaluator evaluator, Expression node, Scope scope) {
         ReferenceFinder finder = ReferenceFinder.scan(node);
         Source source = captureSource(evaluator, node, scope, finder);
@@ -54,7 +57,8 @@ final class Captures {
         try {
             finder.undisclosedReferences().forEach(undisclosed::capture);
         } catch (EvaluationFailure _) {
-            return source; // It is the argument of a file-reading call in a branch that is not taken.
+            // The failing reference is an argument of a file-reading call in a branch that is not taken.
+            return source;
         }
         return FutureSecrets.isOrWillBeSecret(undisclosed.captured.toEntries())
                 ? source
@@ -108,7 +112,8 @@ final class Captures {
     }
 
     private void captureOrThrow(Reference reference) {
-        // First, because an expression that is evaluated again has the captured parts in its scope, but not their root.
+        // Try this before looking up the root name. When a saved expression is evaluated again, its scope has the
+        // captured resources of a module, but not the name "module" itself.
         if (captureNestedParts(reference)) {
             return;
         }
@@ -124,7 +129,7 @@ final class Captures {
         }
     }
 
-    /** Captures the resources of modules that a reference names, and returns whether there are any. */
+    /** Captures the resources inside modules that a reference names. Returns false if it names none. */
     private boolean captureNestedParts(Reference reference) {
         List<Optional<String>> path = steps(NestingGroup.NAME, reference);
         Map<List<String>, Value> parts = NestedParts.readBy(reference.traversal(), path, scope);
@@ -183,6 +188,8 @@ final class Captures {
         Value value = member.orElseThrow(() -> AccessEvaluator.missingMember(group, name, reference.node(), scope));
         Optional<Root.Definition> definition = reference.inSensitive() ? group.definition(name) : Optional.empty();
         CaptureTree tree = captured.subtree(reference.root());
+        // A local value inside sensitive(...) must not be stored in plain text. Capture it as a secret, or as an
+        // unknown value that will be a secret if it waits for a resource.
         if (definition.isPresent() && !(value instanceof Secret)) {
             Source source = sensitiveSource(definition.get());
             tree.putLeaf(
@@ -210,6 +217,10 @@ final class Captures {
         return new Source(ExpressionPrinter.print(definition.expression()), inner.captured.toEntries());
     }
 
+    /**
+     * Captures only the part of a value that {@code path} leads to. Objects are reduced to the key that is read, and a
+     * list with unknown elements to the index that is read. Any other value is captured whole.
+     */
     private static void put(CaptureTree tree, String name, Value value, List<String> path) {
         if (!path.isEmpty()
                 && value instanceof Entries entries
@@ -250,7 +261,7 @@ final class Captures {
             return new Entries(entries);
         }
 
-        /** The elements that the expression does not read are null. */
+        /** Returns the captured elements as a list. The elements that the expression does not read are null. */
         private Value toItems() {
             Entries elements = toEntries();
             int last = elements.entries().keySet().stream()

@@ -74,7 +74,8 @@ final class OperatorEvaluator {
         }
         List<Value> operands = evaluator.evaluateAll(List.of(binary.left(), binary.right()), scope);
         boolean isEquality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
-        // A list or an object is not null, even if it holds a secret.
+        // Some comparisons are decided without looking at every element, so their result is neither unknown nor
+        // sensitive. For example, a list is not null, even if it holds a secret or an unknown value.
         if (isEquality
                 && (operands.contains(Value.NOTHING) || operands.stream().anyMatch(OpaqueValues::containsUnknown))
                 && Outline.differ(operands.get(0), operands.get(1))) {
@@ -103,7 +104,8 @@ final class OperatorEvaluator {
         Value right = OpaqueValues.isUnknown(left)
                 ? evaluator.evaluateIfNeeded(binary.right(), scope)
                 : evaluator.evaluateOrThrow(binary.right(), scope);
-        // Before the plan is asked, the left side may still turn out to be sensitive or invalid.
+        // "unknown || true" is true, and "unknown && false" is false. The first evaluation must not take this shortcut,
+        // because the left side may still turn out to be sensitive or invalid.
         if (evaluator.isReevaluating()
                 && OpaqueValues.isUnknown(left)
                 && !FutureSecrets.isOrWillBeSecret(left)
@@ -126,7 +128,8 @@ final class OperatorEvaluator {
             Value whenTrue = evaluator.evaluateIfNeeded(conditional.whenTrue(), scope);
             Value whenFalse = evaluator.evaluateIfNeeded(conditional.whenFalse(), scope);
             List<Value> operands = List.of(condition, whenTrue, whenFalse);
-            // Before the plan is asked, the condition may still turn out to be sensitive or invalid.
+            // Only a re-evaluation uses what both branches have in common as the result. In the first evaluation, the
+            // condition may still turn out to be sensitive or invalid.
             return evaluator.isReevaluating()
                     ? strict.deferParts(conditional, scope, operands, either(whenTrue, whenFalse))
                     : strict.defer(conditional, scope, operands, Outline.ofEither(whenTrue, whenFalse));
@@ -142,7 +145,11 @@ final class OperatorEvaluator {
                 : strict.wrapSensitive(conditional, scope, result);
     }
 
-    /** Returns what two results have in common. As in Terraform, that can be null, a number, emptiness or a list's length. */
+    /**
+     * Returns what is certain about a result that will be one of two values. As in Terraform, the result is known if
+     * both are null, the same number or the same empty collection. Two lists of equal length give a list of that many
+     * unknown elements. Any other result is unknown.
+     */
     private static Value either(Value first, Value second) {
         if (first.equals(second)
                 && (first instanceof Numeric || (OpaqueValues.isEmpty(first) && !(first instanceof Value.Text)))) {
@@ -175,7 +182,8 @@ final class OperatorEvaluator {
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
         Optional<Value> unified = Unification.unifyWith(selected, other);
-        // As in Terraform, a tuple that becomes a list shows its length.
+        // If the other branch is an unknown list, the selected tuple becomes a list. As in Terraform, the length of
+        // that list is known even if its elements are not.
         boolean becomesList = evaluator.isReevaluating()
                 && other instanceof Value.Later
                 && Outline.of(other).example() instanceof Value.Items;

@@ -169,7 +169,8 @@ public final class HclFormatter {
             FormatToken token = tokens.get(index);
             if (index > 0) {
                 FormatToken previous = tokens.get(index - 1);
-                // Two spaces set apart the items that share a line. A comment is no item.
+                // If several attributes or blocks share a line, two spaces separate them. One that follows only a
+                // comment gets the normal spacing.
                 if (token.startsLaterItem() && followsCode) {
                     token.setSpacesBefore(2);
                 } else {

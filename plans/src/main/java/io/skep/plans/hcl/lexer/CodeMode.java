@@ -19,11 +19,11 @@ final class CodeMode implements Lexer.Mode {
     }
 
     static CodeMode ofFile() {
-        return new CodeMode(false, 0);
+        return new CodeMode(/* inTemplate= */ false, /* startOffset= */ 0);
     }
 
     static CodeMode ofSequence(int startOffset) {
-        return new CodeMode(true, startOffset);
+        return new CodeMode(/* inTemplate= */ true, startOffset);
     }
 
     @Override
@@ -66,7 +66,7 @@ final class CodeMode implements Lexer.Mode {
         } else if (lexer.isAt("<<") && HeredocMode.tryOpen(lexer)) {
             return;
         } else {
-            // With a space and a digit after it, as in 1 << 2, it is meant as a shift.
+            // This "<<" opens no valid heredoc. Report that, unless the user probably meant a shift, as in 1 << 2.
             if (lexer.isAt("<<") && !isBeforeNumber(lexer)) {
                 lexer.reporter()
                         .lexerError(

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
  * heredoc line by line up to the line that contains only its marker, and a bare template up to the end of the input.
  */
 final class HeredocMode implements Lexer.Mode {
+    /** The word that ends the heredoc, such as {@code EOT}, or null for a bare template. */
     private final @Nullable String marker;
+
     private final int startOffset;
     private final int markerEnd;
 
@@ -18,7 +20,7 @@ final class HeredocMode implements Lexer.Mode {
     }
 
     static HeredocMode bare() {
-        return new HeredocMode(null, 0, 0);
+        return new HeredocMode(/* marker= */ null, /* startOffset= */ 0, /* markerEnd= */ 0);
     }
 
     /** Enters heredoc mode if the input continues with {@code <<}, a marker and a newline. Returns whether it did. */
@@ -64,7 +66,7 @@ final class HeredocMode implements Lexer.Mode {
         }
         int end = start;
         while (end < text.length() && !opensSequence(text, end)) {
-            end += Escapes.lengthAt(text, end, false);
+            end += Escapes.lengthAt(text, end, /* quoted= */ false);
             if (text.charAt(end - 1) == '\n') {
                 break;
             }

@@ -18,8 +18,13 @@ final class TemplatePieceReader {
     private final ParseContext context;
     private final boolean quoted;
     private final List<TemplatePiece> pieces = new ArrayList<>();
+
+    /** The indexes of the pieces that lose their leading whitespace, because a {@code ~} marker precedes them. */
     private final Set<Integer> trimmedAtStart = new HashSet<>();
+
+    /** The indexes of the pieces that lose their trailing whitespace, because a {@code ~} marker follows them. */
     private final Set<Integer> trimmedAtEnd = new HashSet<>();
+
     private int smallestIndent = Integer.MAX_VALUE;
 
     private TemplatePieceReader(ParseContext context, boolean quoted) {
@@ -132,7 +137,9 @@ final class TemplatePieceReader {
         return count;
     }
 
-    /** Answers <code>${NAME:-default}</code>, which shells and Compose have. */
+    /**
+     * Rejects <code>${NAME:-default}</code>, the syntax of shells and Compose, with a hint on what to write instead.
+     */
     private void rejectShellDefault() {
         if (context.tokens.isAt(TokenKind.COLON)) {
             throw context.fail(Diagnostic.error(

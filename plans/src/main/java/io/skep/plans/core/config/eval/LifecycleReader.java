@@ -136,6 +136,10 @@ final class LifecycleReader {
                 .orElse(parent.header());
     }
 
+    /**
+     * Reads a boolean attribute, which is false if it is absent or invalid. Only {@code prevent_destroy} may be unknown
+     * at this point. It is then returned as a {@link Value.Later}, for the planner to resolve.
+     */
     private Value readFlag(Block block, String name, Scope scope) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         Optional<Value> value = attribute
@@ -161,6 +165,8 @@ final class LifecycleReader {
         List<List<String>> paths = new ArrayList<>();
         for (Expression item : listItems(block, "ignore_changes")) {
             addressReader.readPath(item, scope, type.isFromProvider()).ifPresent(path -> {
+                // A generating block, such as a stack, checks its paths itself, against the resources that it
+                // generates. For other blocks, the first step is ".name", so the dot is cut off.
                 if (!(type instanceof BlockType.Generating)) {
                     checkAttributeExists(path.getFirst().substring(1), type.schema(), item);
                 }
@@ -186,6 +192,8 @@ final class LifecycleReader {
         for (Expression item : listItems(block, "replace_triggered_by")) {
             addressReader.read(item, scope).ifPresent(written -> {
                 AddressReader.ReferenceTarget target = parts.resolve(written, item.range());
+                // If the entry names a part of a block, such as one service of a stack, resolve has replaced it with
+                // that part's resource. Otherwise it names a block, and an entry without a key matches every instance.
                 List<Address> allInstances = target.equals(written)
                         ? instances.apply(target.address().block())
                         : List.of(target.address());

@@ -83,7 +83,8 @@ final class ModuleCalls {
                 .filter(module -> module.location().directory().startsWith(ShippedModules.PREFIX))
                 .forEach(module ->
                         assembly.collector().addModuleInputs(module.location().path(), inputsOf(module)));
-        // A module that has a variable of that name keeps getting the argument.
+        // If the module declares a variable with the same name as this argument, the argument sets that variable and
+        // accepts no warnings.
         if (block.body().attribute(Acceptance.ARGUMENT).isPresent()
                 && modules.stream()
                         .noneMatch(module -> module.variables().values().containsKey(Acceptance.ARGUMENT))) {
@@ -91,7 +92,10 @@ final class ModuleCalls {
         }
     }
 
-    /** Returns the source and the arguments of a shipped module's instance. A reference stands as its address. */
+    /**
+     * Returns the source and the arguments of one instance of a module that ships with skep. An argument that refers to
+     * a resource is replaced by the resource's address.
+     */
     private Entries inputsOf(ModuleEvaluation module) {
         TreeMap<String, Value> inputs = new TreeMap<>();
         inputs.put("source", new Value.Text(module.location().directory().replace(ShippedModules.PREFIX, "skep/")));
@@ -118,11 +122,20 @@ final class ModuleCalls {
                 .distinct();
     }
 
-    /** Returns the blocks of each instance, and then those of a stand-in for the instances that there no longer are. */
+    /**
+     * Returns the blocks of each instance of the module, followed by the blocks of a stand-in instance if one is
+     * needed.
+     *
+     * <p>When {@code count} or {@code for_each} drops an instance, the instance's resources are still in the state, and
+     * their {@code prevent_destroy} must still apply. The stand-in evaluates the module for such a dropped instance.
+     *
+     * @param withInstances false if the calling module is itself a stand-in, so that only the stand-in's blocks are
+     *     returned
+     */
     List<DeclaredBlock> declaredBlocks(boolean withInstances) {
         List<DeclaredBlock> declared = new ArrayList<>();
         if (withInstances) {
-            modules().forEach(module -> declared.addAll(module.declaredBlocks(true)));
+            modules().forEach(module -> declared.addAll(module.declaredBlocks(/* withInstances= */ true)));
         }
         if (!withInstances
                 || repetition.kind(block) != Repetition.RepetitionKind.SINGLE
@@ -144,7 +157,7 @@ final class ModuleCalls {
                                                         location,
                                                         declarations,
                                                         arguments(former::scopeOfArgument, declarations))
-                                                .declaredBlocks(false));
+                                                .declaredBlocks(/* withInstances= */ false));
                                     },
                                     () -> declared.add(unreadable(directory))));
         }
@@ -157,7 +170,12 @@ final class ModuleCalls {
      */
     private DeclaredBlock unreadable(String directory) {
         return new DeclaredBlock(
-                address, new UnloadedType(address.kind()), Value.NOTHING, OpaqueValues.UNKNOWN, false, directory);
+                address,
+                new UnloadedType(address.kind()),
+                /* name= */ Value.NOTHING,
+                /* preventDestroy= */ OpaqueValues.UNKNOWN,
+                /* skipsDestroy= */ false,
+                directory);
     }
 
     /** Returns the addresses of all resources in all instances. */

@@ -43,7 +43,13 @@ import java.util.stream.Stream;
  */
 final class ModuleEvaluation {
 
-    /** The context that all modules of a topology share. */
+    /**
+     * The context that all modules of a topology share.
+     *
+     * @param provisioners collects the {@code provisioner} blocks of all modules
+     * @param formerMoves collects the {@code moved} blocks of {@linkplain ModuleEvaluation#createStandIn stand-ins}
+     * @param files reads the other files that the topology refers to
+     */
     record SharedContext(
             Path directory,
             String workspace,
@@ -137,7 +143,11 @@ final class ModuleEvaluation {
         return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues, Optional.of(providers));
     }
 
-    /** Creates a child that stands for any instance of a module. It needs no provider, and reports no errors. */
+    /**
+     * Creates a stand-in: a child that represents any instance of a module that the topology no longer declares, as
+     * after a key was removed from {@code for_each}. Such an instance's resources are still in the state, so the
+     * planner needs their blocks. A stand-in loads no provider and reports no errors.
+     */
     ModuleEvaluation createStandIn(
             ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
         SharedContext quiet = new SharedContext(
@@ -399,7 +409,7 @@ final class ModuleEvaluation {
         }
     }
 
-    /** Like {@link BlockGroup}, for blocks that have parts. */
+    /** Like {@link BlockGroup}, for blocks that declare several resources, as a stack declares its services. */
     private record CompositeBlocks(BlockGroup group) implements CompositeGroup {
 
         @Override
@@ -440,7 +450,10 @@ final class ModuleEvaluation {
             return "attribute of " + type;
         }
 
-        /** {@code role = manager} lacks its quotes, and is not meant as {@code swarm.manager}. */
+        /**
+         * Returns false, because a user who writes {@code role = manager} has forgotten the quotes. The error must not
+         * suggest {@code swarm.manager}.
+         */
         @Override
         public boolean hasNamedMembers() {
             return false;

@@ -53,6 +53,8 @@ final class ModuleProviders {
     private final EvaluationState evaluation;
     private final BiFunction<BlockType, Block, BlockInstances> instantiate;
     private final SortedMap<String, Configuration> configurations = new TreeMap<>();
+
+    /** The caller's {@code providers} argument: for each name in this module, the name in the calling module. */
     private final Map<String, String> passed = new HashMap<>();
 
     private record Configuration(Address address, String source, BlockInstances block) {}
@@ -103,7 +105,10 @@ final class ModuleProviders {
         return blocks;
     }
 
-    /** Adds the configurations. Called after the child modules, which may have needed an empty one. */
+    /**
+     * Adds the provider configurations to the assembly. Call this after assembling the child modules: a child that uses
+     * a provider without a {@code provider} block adds an empty configuration to the root module.
+     */
     void assemble(ResourceAssembly assembly) {
         List.copyOf(configurations.values()).forEach(configuration -> assembly.add(configuration.block()));
     }
@@ -122,6 +127,14 @@ final class ModuleProviders {
         }
     }
 
+    /**
+     * Returns the configuration that a name, such as {@code aws} or {@code aws.west}, refers to. Reports an error and
+     * returns empty if there is none, or if it configures a provider with another source.
+     *
+     * <p>The module's own {@code provider} block comes first, and then a configuration that the caller passes in. A
+     * name with an alias must be one of these two. A name without an alias is inherited from the caller, and in the
+     * root module it gets an empty configuration.
+     */
     private Optional<Configuration> find(String name, Requirement required, SourceRange usedAt) {
         Optional<Configuration> found = Optional.ofNullable(configurations.get(name));
         String outer = passed.get(name);
@@ -167,7 +180,13 @@ final class ModuleProviders {
         return found;
     }
 
-    /** A default configuration is inherited by source, because each module has names of its own. */
+    /**
+     * Returns this module's name for the provider that a child module requires. The lookup is by source, because two
+     * modules may name the same provider differently.
+     *
+     * <p>If this module does not declare the provider, the name is the source's last part, such as {@code aws}. If that
+     * name already stands for another provider here, the name is built from the whole source.
+     */
     private String nameFor(Requirement required) {
         String type = ProviderSource.parse(required.source()).type();
         boolean isTaken = declarations.requirements().stream()
@@ -192,7 +211,10 @@ final class ModuleProviders {
         return configuration;
     }
 
-    /** Someone who cannot load Docker's provider has usually only assumed that skep needs it. */
+    /**
+     * Loads the block type of a provider's configuration. If a Docker provider fails to load, the error adds that skep
+     * needs none, because the user has probably only assumed that it does.
+     */
     private static BlockType loadConfiguration(ProviderCatalog catalog, Requirement required) {
         try {
             return catalog.configuration(required.source(), required.constraint());
@@ -230,9 +252,10 @@ final class ModuleProviders {
     }
 
     /**
-     * Binds the name {@code data} or {@code resource} in expressions. Its members are the types, and each of those an object of its blocks.
+     * Binds the name {@code data} or {@code resource} in expressions. Its members are the types, such as {@code
+     * local_file}. Each member is an object that holds the blocks of that type by name.
      *
-     * @param blocks by {@code TYPE.NAME}
+     * @param blocks the blocks, keyed by {@code TYPE.NAME}
      */
     record BlocksByType(String noun, SortedMap<String, BlockInstances> blocks) implements Root.Group {
         @Override

@@ -54,7 +54,8 @@ final class OutputBlocks {
      * any other sensitive value.
      */
     static Expression markSensitive(Expression expression) {
-        return new FunctionCall("sensitive", expression.range(), List.of(expression), false, expression.range());
+        return new FunctionCall(
+                "sensitive", expression.range(), List.of(expression), /* expandFinal= */ false, expression.range());
     }
 
     private Optional<Value> evaluate(String name, Block block) {
@@ -72,8 +73,8 @@ final class OutputBlocks {
                     "Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
-        boolean sensitive = evaluation.constantFlag(block, "sensitive", false)
-                || evaluation.constantFlag(block, "ephemeral", false);
+        boolean sensitive = evaluation.constantFlag(block, "sensitive", /* defaultValue= */ false)
+                || evaluation.constantFlag(block, "ephemeral", /* defaultValue= */ false);
         Expression expression = attribute.get().expression();
         Optional<Value> value = evaluation
                 .evaluate(sensitive ? markSensitive(expression) : expression, scope)

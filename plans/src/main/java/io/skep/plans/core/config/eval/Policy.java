@@ -46,7 +46,7 @@ public final class Policy {
         return block.labels().getFirst().text();
     }
 
-    /** Returns the problems that this policy has with any plan. */
+    /** Checks the policy without a plan. Returns the mistakes in the block itself, such as a missing attribute. */
     public List<Diagnostic> validate() {
         return check(OpaqueValues.UNKNOWN, UnaryOperator.identity());
     }
@@ -55,7 +55,7 @@ public final class Policy {
      * Checks a plan against this policy. Returns no diagnostics if the plan complies, and a warning or an error if it
      * does not. Also returns errors if the policy itself cannot be evaluated.
      *
-     * @param planned resolves every part of a value that the plan knows
+     * @param planned replaces the unknown parts of a value with what the plan knows about them
      */
     public List<Diagnostic> check(Value plan, UnaryOperator<Value> planned) {
         Diagnostics sharedDiagnostics = evaluation.diagnostics();
@@ -83,10 +83,11 @@ public final class Policy {
         Optional<Value> result =
                 value(conditionExpression, planScope).map(planned).map(OpaqueValues::reveal);
         Optional<Boolean> satisfied = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
+        // Without a plan, only the block itself is checked. Its condition may be true, false or unknown.
         if (!hasPlan
                 && (satisfied.isPresent()
                         || result.filter(OpaqueValues::isUnknown).isPresent())) {
-            isAdvisory(planScope); // warns of a misspelled enforcement
+            isAdvisory(planScope); // Called only for its warning about a misspelled enforcement.
             return Optional.empty();
         }
         if (satisfied.isEmpty()) {

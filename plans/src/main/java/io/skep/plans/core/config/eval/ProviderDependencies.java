@@ -21,7 +21,8 @@ final class ProviderDependencies {
     private ProviderDependencies() {}
 
     /**
-     * Returns the completed topology. One without providers stays as it is.
+     * Returns the topology with its dependencies and lifecycles completed. A topology without providers is returned
+     * unchanged.
      *
      * @param explicitDependencies gives the resources that a resource names in {@code depends_on} or in its lifecycle
      */
@@ -39,8 +40,8 @@ final class ProviderDependencies {
     }
 
     /**
-     * Provider configurations and data sources usually have no steps that could be ordered. So a resource that depends
-     * on one also gets its dependencies.
+     * Makes each resource depend on whatever its provider configuration and its data sources depend on. Those two
+     * usually have no steps, so a dependency on them alone would order nothing.
      */
     private static SortedMap<Address, Resource> withIndirectDependencies(Topology topology) {
         SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
@@ -53,8 +54,9 @@ final class ProviderDependencies {
     }
 
     /**
-     * Passes {@code create_before_destroy} on to a resource's dependencies. The old object needs its dependencies until
-     * it is destroyed, and the new object needs its own before that.
+     * Passes {@code create_before_destroy} on to a resource's dependencies, as Terraform does. The new object needs its
+     * new dependencies while the old object still needs the old ones. So a dependency cannot be destroyed before its
+     * replacement is created.
      */
     private static SortedMap<Address, Lifecycle> withInheritedCreateBeforeDestroy(
             Topology topology, Collection<Resource> resources) {
@@ -87,7 +89,10 @@ final class ProviderDependencies {
                 own.location());
     }
 
-    /** Returns a resource's dependencies, and those of each one that is passed through. */
+    /**
+     * Returns a resource's direct dependencies. For each dependency that {@code passesThrough} accepts, that
+     * dependency's own dependencies are added in the same way.
+     */
     private static SortedSet<Address> reachable(Topology topology, Resource start, Predicate<Address> passesThrough) {
         SortedSet<Address> found = new TreeSet<>();
         Deque<Address> queue = new ArrayDeque<>(start.dependencies());

@@ -40,6 +40,8 @@ final class ResourceAssembly {
     private final AcceptanceReader acceptances;
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
+
+    /** For each generated resource, such as a service of a stack, the block instance that generated it. */
     private final SortedMap<Address, Address> generators = new TreeMap<>();
 
     private final Map<Address, SortedSet<Address>> statedDependencies = new HashMap<>();
@@ -76,7 +78,10 @@ final class ResourceAssembly {
                         () -> evaluation.unresolved().add(block.blockAddress()));
     }
 
-    /** Adds the rules of a variable that are still open. They become preconditions of every resource that uses the variable. */
+    /**
+     * Adds the {@code validation} rules of a variable that cannot be checked yet, because they need an unknown value.
+     * They become preconditions of every resource that uses the variable.
+     */
     void addValidation(Address variable, List<Condition> conditions, SortedSet<Address> dependencies) {
         if (!conditions.isEmpty()) {
             substituteDependencies.put(variable, dependencies);
@@ -97,7 +102,11 @@ final class ResourceAssembly {
         return resolved;
     }
 
-    /** A resource may depend on a block without referring to it, as on its provider. */
+    /**
+     * Removes each resource that depends, directly or indirectly, on a block that could not be evaluated. A reference
+     * to such a block has already stopped the resource's evaluation. But some dependencies have no reference, such as a
+     * resource's dependency on its provider configuration.
+     */
     private void dropUnresolved(SortedMap<Address, Resource> all) {
         SortedSet<Address> unresolved = evaluation.unresolved();
         List<Address> dropped = List.copyOf(unresolved);
@@ -139,6 +148,7 @@ final class ResourceAssembly {
         if (lifecycle.equals(Lifecycle.NONE)) {
             return;
         }
+        // An empty path stands for the whole resource.
         boolean ignoresAll = lifecycle.ignoresAll() || ignored.stream().anyMatch(List::isEmpty);
         List<List<String>> paths = ignoresAll ? List.of() : ignored;
         boolean isPrimary = address.equals(instance.address());
@@ -187,6 +197,10 @@ final class ResourceAssembly {
         return true;
     }
 
+    /**
+     * Returns the resource with its {@link #substituteDependencies} filled in. Also adds the unchecked validation rules
+     * of the variables that the resource uses to its preconditions.
+     */
     private Resource resolveDependencies(Resource resource) {
         TreeSet<Address> dependencies = new TreeSet<>();
         TreeSet<Address> substituted = new TreeSet<>();

@@ -94,7 +94,12 @@ public final class TopologyEvaluation {
                 Optional.empty());
     }
 
-    /** Evaluates the topology as far as its errors allow. {@code again} evaluates it with other planned values. */
+    /**
+     * Evaluates the topology as far as its errors allow.
+     *
+     * @param again evaluates the topology once more, with newer values of its resources. The result's {@link
+     *     EvaluationStatus} keeps this function for the planner.
+     */
     public Topology evaluate(List<SourceFile> sources, Function<UnaryOperator<Value>, Topology> again) {
         ResourceAssembly assembly = new ResourceAssembly(evaluation, new ResourceFactory(evaluation, files));
         root.assemble(assembly);
@@ -108,7 +113,7 @@ public final class TopologyEvaluation {
                 .ifPresent(expiry -> resources.put(expiry.address(), expiry));
 
         Directives directives = assembly.directives(
-                root.declaredBlocks(true).stream()
+                root.declaredBlocks(/* withInstances= */ true).stream()
                         .sorted(DeclaredBlock.BY_PRECEDENCE)
                         .toList(),
                 provisioners,
@@ -119,6 +124,8 @@ public final class TopologyEvaluation {
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
+        // The evaluation is final unless it asked for a resource's value, or an inspection for the language server had
+        // to leave blocks out.
         return ProviderDependencies.complete(
                 new Topology(
                         name,

@@ -96,8 +96,10 @@ public final class Variables {
 
     public boolean isSensitive(String name) {
         Block block = declarations.get(name);
-        // An ephemeral value must not be stored, and skep stores no sensitive one.
-        return block != null && (readFlag(block, "sensitive", false) || readFlag(block, "ephemeral", false));
+        // An ephemeral variable counts as sensitive. Its value must not be stored, and skep stores no sensitive value.
+        return block != null
+                && (readFlag(block, "sensitive", /* defaultValue= */ false)
+                        || readFlag(block, "ephemeral", /* defaultValue= */ false));
     }
 
     /** Checks all declarations and values, including those of unreferenced variables. */
@@ -134,7 +136,7 @@ public final class Variables {
 
     /**
      * Rejects a default for a sensitive variable. A saved plan contains the topology's source files, so it would
-     * contain the secret.
+     * contain the secret. An empty default is allowed, and so is any default in a Terraform file.
      */
     private void rejectSensitiveDefault(String name, Block block) {
         block.body()
@@ -164,6 +166,7 @@ public final class Variables {
         }
         boolean isUnset =
                 !inputs.containsKey(name) && block.body().attribute("default").isEmpty();
+        // The language server cannot know what -var will set, so there an unset variable is unknown and not an error.
         if (isUnset && location.isRoot() && Inspection.leavesUnknown()) {
             Value unknown = TypeConversion.convert(
                     new Value.Later(new Source("var." + name, Entries.NONE), new TreeSet<>()),
@@ -175,19 +178,23 @@ public final class Variables {
         }
         Optional<Value> provided =
                 Optional.ofNullable(inputs.get(name)).map(input -> convertInput(name, input, type, block, sensitive));
-        if (provided.isPresent() && provided.get() instanceof Nothing && !readFlag(block, "nullable", true)) {
+        // With nullable = false, a null input selects the default.
+        if (provided.isPresent()
+                && provided.get() instanceof Nothing
+                && !readFlag(block, "nullable", /* defaultValue= */ true)) {
             provided = Optional.empty();
         }
         Value value = provided.orElseGet(() -> defaultValue(name, block, type));
+        // An input that is still unknown may turn out to be null, so the conversion is given the default too.
         if (provided.isPresent()
-                && !readFlag(block, "nullable", true)
+                && !readFlag(block, "nullable", /* defaultValue= */ true)
                 && block.body().attribute("default").isPresent()) {
             value = TypeConversion.convert(
                     value, TypeConstraint.Plain.ANY, defaultValue(name, block, type), name, block.header(), sensitive);
         }
         if (!location.isRoot()) {
-            return Optional.of(
-                    value); // An argument keeps its source, so that apply re-evaluates the caller's expression.
+            // A module's argument keeps its source, so that apply re-evaluates the caller's expression.
+            return Optional.of(value);
         }
         Source source = new Source("var." + name, Entries.NONE);
         return Optional.of(
@@ -215,7 +222,8 @@ public final class Variables {
                                 scope)
                         .orElseThrow(EvaluationFailure::alreadyReported);
                 String path = location.qualify("var." + name);
-                // Other modules keep Terraform's rule, under which a caller may pass a larger object.
+                // A module that ships with skep rejects attributes that the variable's type does not declare. Any other
+                // module drops them silently, as in Terraform.
                 if (location.directory().startsWith(ShippedModules.PREFIX)) {
                     TypeConversion.rejectUndeclared(value, type, path, expression.range());
                 }
@@ -239,8 +247,9 @@ public final class Variables {
     }
 
     /**
-     * Parses text from the command line or the environment: literally for a primitive type or {@code any}, and as an
-     * expression for other types. Terraform's files that spell out {@code type = any} get an expression too.
+     * Parses text from the command line or the environment. For a primitive type or {@code any}, the text is taken
+     * literally. For other types, it is parsed as an expression. It is also parsed as an expression if a Terraform file
+     * declares the variable with an explicit {@code type = any}.
      */
     private Value parseRaw(String name, VariableValue.Raw raw, TypeConstraint type, Block block, boolean sensitive) {
         boolean isTerraform = block.header().isInTerraformFile();
@@ -269,13 +278,15 @@ public final class Variables {
                 block.body().attribute("default").orElseThrow(() -> missingValueFailure(name, block));
         Expression expression = attribute.expression();
         Expression spelled = preserveNumberSpelling(name, expression, type);
+        // Only a Terraform file may give a sensitive variable a real default. In a child module, the default is marked
+        // as sensitive here. In the root module, resolve marks the value.
         boolean marked = !location.isRoot() && block.header().isInTerraformFile() && isSensitive(name);
         return TypeConversion.convert(
-                evaluateConstant(name, marked ? OutputBlocks.markSensitive(spelled) : spelled, false),
+                evaluateConstant(name, marked ? OutputBlocks.markSensitive(spelled) : spelled, /* sensitive= */ false),
                 type,
                 "var." + name,
                 expression.range(),
-                false);
+                /* sensitive= */ false);
     }
 
     private EvaluationFailure missingValueFailure(String name, Block block) {
@@ -311,6 +322,10 @@ public final class Variables {
                         expression.range()));
     }
 
+    /**
+     * Turns an unquoted YAML number into a string wherever the type expects a string, so that {@code 20.10} does not
+     * become {@code "20.1"}. Adds a warning where a number still loses digits. See {@link BareNumbers}.
+     */
     private Expression preserveNumberSpelling(String name, Expression expression, TypeConstraint type) {
         return switch (type) {
             case TypeConstraint.Plain plain -> {
@@ -342,7 +357,10 @@ public final class Variables {
         };
     }
 
-    /** Reports a rule that fails, and returns one that has to wait for the planner or for apply. */
+    /**
+     * Checks a {@code validation} block, and reports an error if its condition is false. If the condition is still
+     * unknown, returns it for the planner or the apply to check. Otherwise returns empty.
+     */
     private Optional<Condition> validate(String name, Block rule, Scope scope) {
         AllowedNames.check(rule, VALIDATION_ATTRIBUTES, Set.of(), evaluation);
         Optional<AttributeSyntax> condition = rule.body().attribute("condition");

@@ -28,12 +28,21 @@ public final class TopologyFiles {
     private final List<SourceFile> loadedFiles;
     private final Diagnostics diagnostics;
 
-    /** Creates a reader for variable files and shipped modules, beside which no other tool has files. */
+    /**
+     * Creates a reader that knows no block types. Use it only for variable files and shipped modules, where skep's
+     * files need not be told apart from other tools' files.
+     */
     public TopologyFiles(List<SourceFile> loadedFiles, Diagnostics diagnostics) {
         this(List.of(), loadedFiles, diagnostics);
     }
 
-    /** Takes the registered block types, which tell a file of skep's from another tool's. */
+    /**
+     * Creates a reader.
+     *
+     * @param types the registered block types, by which skep's {@code .hcl} files are told apart from other tools'
+     *     files
+     * @param loadedFiles the list to which each topology file is added when it is read
+     */
     public TopologyFiles(List<BlockType> types, List<SourceFile> loadedFiles, Diagnostics diagnostics) {
         this.types = types;
         this.loadedFiles = loadedFiles;
@@ -67,8 +76,9 @@ public final class TopologyFiles {
     }
 
     /**
-     * Returns whether a directory plainly holds a topology or a module. Its files are read in any case, but without a block
-     * or a name of skep's they are more likely another tool's, such as a Vault policy.
+     * Returns whether a directory clearly holds a topology or a module, because a file has one of skep's names or
+     * blocks. If not, its {@code .hcl} files are probably another tool's, such as Vault policies. The read methods do
+     * not make this check.
      */
     public boolean isRecognized(Path directory) {
         List<Path> files = Inspection.isDirectory(directory) ? list(directory) : List.of();
@@ -93,11 +103,16 @@ public final class TopologyFiles {
         return Inspection.isDirectory(directory) ? readDirectory(directory, path + "/") : List.of();
     }
 
-    /** Returns whether an {@code .hcl} file that does not exist yet would be read, as far as its name tells. */
+    /** Returns whether skep would read an {@code .hcl} file that does not exist yet, judging only by its name. */
     public boolean wouldRead(Path file) {
         return name(file).endsWith(".hcl") && !isMetadata(file) && !OtherToolsFiles.isUsualName(file);
     }
 
+    /**
+     * Reads the topology files of one directory.
+     *
+     * @param prefix a module's path followed by a slash, or empty for the topology's own directory
+     */
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
         boolean hasTerraformFiles = !terraformFiles(files).isEmpty();
@@ -108,7 +123,7 @@ public final class TopologyFiles {
                         .filter(file -> name(file).endsWith(".hcl"))
                         .filter(file -> !isTerraformRoot || others.hasTopologyBlock(file))
                         .toList(),
-                !prefix.isEmpty() && hasTerraformFiles);
+                /* mayBeTerraform= */ !prefix.isEmpty() && hasTerraformFiles);
         List<Path> singleFiles = files.stream()
                 .filter(file -> SINGLE_FILE_NAMES.contains(name(file)))
                 .toList();
@@ -120,7 +135,8 @@ public final class TopologyFiles {
                             + ". Specify which file to read."));
             return List.of();
         }
-        // Beside a topology or a module of skep's, such files belong to Terraform.
+        // Terraform's files are read in a module that has no skep files, and in a root that sets terraform_files.
+        // Anywhere else they are left to Terraform.
         boolean isTerraformModule = !prefix.isEmpty() && hcl.isEmpty() && singleFiles.isEmpty();
         List<Path> terraform = isTerraformModule || isTerraformRoot ? terraformFiles(files) : List.of();
         return Stream.of(terraform, hcl, singleFiles)
@@ -146,7 +162,7 @@ public final class TopologyFiles {
         return selectVariableFiles(list(directory));
     }
 
-    /** Like {@link #variableFiles}, for those of Terraform. */
+    /** Like {@link #variableFiles}, for the variable files that Terraform loads automatically. */
     List<Path> terraformVariableFiles(Path directory) {
         return TerraformRoot.selectVariableFiles(list(directory));
     }

@@ -17,6 +17,7 @@ public final class TopologyShapes {
 
     private TopologyShapes() {}
 
+    /** Returns the shapes of all top-level blocks. The number in each shape is the block's number of labels. */
     public static BlockShapes of(List<BlockType> types) {
         TreeMap<String, BlockShape> shapes = new TreeMap<>();
         shapes.put(

@@ -29,8 +29,10 @@ import java.util.TreeMap;
 
 /**
  * Collects the values provided for variables, from lowest to highest precedence: the environment, {@code
- * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order. With
- * {@link TerraformRoot}, Terraform's environment variables come just below skep's, and so do its files.
+ * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order.
+ *
+ * <p>A topology that includes a {@link TerraformRoot} also reads Terraform's inputs. {@code TF_VAR_} variables rank
+ * just below {@code SKEP_VAR_} variables, and Terraform's variable files rank just below skep's.
  */
 public final class VariableValueCollector {
 
@@ -47,7 +49,7 @@ public final class VariableValueCollector {
 
     /** Creates a collector that assumes that the variable files contain sensitive values. */
     public VariableValueCollector(Set<String> declaredNames, TopologyFiles files, Diagnostics diagnostics) {
-        this(declaredNames, true, false, files, diagnostics);
+        this(declaredNames, /* mayBeSensitive= */ true, /* isTerraformRoot= */ false, files, diagnostics);
     }
 
     public VariableValueCollector(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
@@ -98,7 +100,7 @@ public final class VariableValueCollector {
         files.variableFiles(directory).forEach(this::addFile);
     }
 
-    /** Adds the variable files of a directory that Terraform loads automatically, if the topology reads those. */
+    /** Adds the variable files that Terraform loads automatically. Does nothing without a {@link TerraformRoot}. */
     public void addTerraformFiles(Path directory) {
         if (isTerraformRoot) {
             files.terraformVariableFiles(directory).forEach(this::addFile);
@@ -142,7 +144,10 @@ public final class VariableValueCollector {
         });
     }
 
-    /** Terraform takes a file of any name with {@code -var-file}. */
+    /**
+     * Returns the syntax of a variable file. Terraform accepts any file name after {@code -var-file}, so with a {@link
+     * TerraformRoot} every file that is not named {@code *.skepvars} or {@code *.skepvars.json} is read as Terraform's.
+     */
     private Dialect dialectOf(SourceFile source) {
         return isTerraformRoot && !source.name().matches(".*\\.skepvars(\\.json)?") ? Dialect.TERRAFORM : Dialect.SKEP;
     }
@@ -204,7 +209,8 @@ public final class VariableValueCollector {
         Diagnostic diagnostic = Diagnostic.error(
                         "Unknown variable", "There is no variable named \"" + name + "\".", range)
                 .suggesting(name, declaredNames);
-        // Terraform only warns, so one file may serve several configurations.
+        // An undeclared name in a .tfvars file is only a warning, as in Terraform, because several configurations may
+        // share the file.
         boolean isTolerated = isTerraformRoot && range.file().matches(".*\\.tfvars(\\.json)?");
         diagnostics.add(isTolerated ? TopologyWarnings.VARIABLE_NOT_DECLARED.insteadOf(diagnostic) : diagnostic);
     }

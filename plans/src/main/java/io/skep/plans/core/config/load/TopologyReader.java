@@ -70,6 +70,8 @@ public final class TopologyReader {
     private Optional<ExpressionSession> expressionSession = Optional.empty();
     private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
     private List<UnsetVariable> unsetVariables = List.of();
+
+    /** The number of diagnostics after the first evaluation. The caller shows those, so later evaluations omit them. */
     private int shownCount;
 
     /**
@@ -90,7 +92,10 @@ public final class TopologyReader {
         return this;
     }
 
-    /** Returns the version constraints of every module that was read, by provider source. An empty one allows any version. */
+    /**
+     * Returns the version constraints on providers in all modules that were read, by provider source. An empty
+     * constraint allows any version.
+     */
     public SortedMap<String, List<String>> requiredProviders() {
         return Collections.unmodifiableSortedMap(requiredProviders);
     }
@@ -139,7 +144,11 @@ public final class TopologyReader {
         return expressionSession(directory, inputs, UnaryOperator.identity());
     }
 
-    /** Like {@link #expressionSession(Path, Collection)}, with a function that gives what is known of a value. */
+    /**
+     * Like {@link #expressionSession(Path, Collection)}, for expressions that may need the values of resources.
+     *
+     * @param values replaces the unknown parts of a value with what is known about them
+     */
     public ExpressionSession expressionSession(
             Path directory, Collection<VariableInput> inputs, UnaryOperator<Value> values) {
         TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
@@ -270,7 +279,8 @@ public final class TopologyReader {
         Topology topology = evaluation.evaluate(sources, others -> {
             Diagnostics later = new Diagnostics();
             Topology again = evaluate(evaluations, sources, values.next(others), later);
-            // A module is parsed once, by the first evaluation that reaches it.
+            // A module is parsed only once, by the first evaluation that reaches it, and its syntax errors go to the
+            // reader's own diagnostics. Copy those that are new, so that every later evaluation reports them.
             diagnostics.list().stream().skip(shownCount).forEach(later::add);
             return again.with(again.evaluation().withDiagnostics(later.list()));
         });
@@ -282,7 +292,10 @@ public final class TopologyReader {
         return topology;
     }
 
-    /** The evaluations of one topology. They share what is read from outside, so that each sees the same. */
+    /**
+     * Creates the repeated evaluations of one topology. They share the files and program outputs that have been read,
+     * so that all of them see the same inputs.
+     */
     @FunctionalInterface
     private interface Evaluations {
         TopologyEvaluation create(PlannedValues values, Diagnostics diagnostics);
@@ -297,7 +310,7 @@ public final class TopologyReader {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
         Functions functions = Functions.in(directory, new LocalEnvironment(environment, directory));
         ReferencedFiles referencedFiles = new ReferencedFiles(directory, environment, savedSources, files);
-        // Saved sources include those of the fetched modules.
+        // A saved plan contains the files of the fetched modules, so it does not need the module cache.
         ModuleSources sources = ModuleSources.pinned(
                 referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);
         ModuleDirectories directories = new ModuleDirectories(sources, modules, this::parseDeclarations);

@@ -55,6 +55,8 @@ public final class AllowedNames {
         Diagnostic diagnostic =
                 Diagnostic.error("Unknown " + kind, title + " has no " + kind + " \"" + name + "\".", range);
         String blockType = title.split(" ", 2)[0];
+        // The first hint that applies is used: one written for this name, a spelling suggestion, the advice for a
+        // module's argument that lacks its equals sign, or the list of allowed names.
         reporter.accept(FieldHints.sentences(blockType, name)
                 .or(() -> NameSuggester.hint(name, allowed))
                 .or(() -> Optional.of("To set a variable, write " + name + " = { ... } with an equals sign.")

@@ -60,15 +60,17 @@ public final class EvaluationState {
     }
 
     /**
-     * Returns a value with all that the plan knows of it, for a use that cannot wait for the planner.
+     * Resolves a value as far as the plan knows it. This is for expressions that need the value during evaluation, such
+     * as {@code count}. The result may still be unknown.
      *
-     * @throws Unresolved if there is no plan to ask yet
-     * @throws EvaluationFailure if the value's expression fails with what is known
+     * @throws Unresolved if the value refers to a resource and there is no plan to ask yet, or if it is unknown only
+     *     because the language server is reading the topology
+     * @throws EvaluationFailure if the value's expression fails with the planned values
      */
     public Value planned(Value value, SourceRange range) {
         Value known = plannedSoFar(value, range);
         if (Inspection.hasUnknowns() && OpaqueValues.isUnknown(value) && !refersToResource(value)) {
-            // A run will know the value, so there is nothing to report.
+            // Only the language server lacks this value. A real run will know it, so there is no error to report.
             throw new Unresolved();
         }
         if (!planned.areAvailable() && refersToResource(value)) {
@@ -77,7 +79,10 @@ public final class EvaluationState {
         return known;
     }
 
-    /** Like {@link #planned}, but falls back to what the state gives for a value that the plan does not wholly know. */
+    /**
+     * Like {@link #planned}, but if the plan leaves part of the value unknown and the state knows all of it, returns
+     * the state's value.
+     */
     public Value plannedOrStored(Value value, SourceRange range) {
         Value known = planned(value, range);
         return refersToResource(known)
@@ -87,7 +92,7 @@ public final class EvaluationState {
                 : known;
     }
 
-    /** Like {@link #planned}, for a use that can do without. */
+    /** Like {@link #planned}, but returns an unknown value instead of throwing {@link Unresolved}. */
     public Value plannedSoFar(Value value, SourceRange range) {
         if (!refersToResource(value)) {
             return value;
@@ -103,12 +108,15 @@ public final class EvaluationState {
         return !OpaqueValues.origins(List.of(value)).isEmpty();
     }
 
-    /** Like {@link #evaluate}, for an expression that must be known as a whole. It is unknown only if it stays so until apply. */
+    /**
+     * Like {@link #evaluate}, but asks the plan if the result is unknown. The result stays unknown only if it cannot be
+     * known before apply.
+     */
     public Optional<Value> evaluateKnown(Expression expression, Scope scope) {
         return evaluateKnown(expression, scope, Value.Later.class::isInstance);
     }
 
-    /** Like {@link #evaluate}, but asks the plan for a value that is too little known. */
+    /** Like {@link #evaluate}, but passes the result through {@link #planned} if {@code isTooUnknown} accepts it. */
     public Optional<Value> evaluateKnown(Expression expression, Scope scope, Predicate<Value> isTooUnknown) {
         try {
             return evaluate(expression, scope)
@@ -119,7 +127,10 @@ public final class EvaluationState {
         }
     }
 
-    /** Evaluates one part of a topology. If that is {@link Unresolved}, records it and returns empty. */
+    /**
+     * Evaluates one part of a topology, such as a block. If the evaluation throws {@link Unresolved}, adds the part to
+     * {@link #unresolved} and returns empty.
+     */
     public <T> Optional<T> attempt(Address part, Supplier<Optional<T>> evaluation) {
         try {
             return evaluation.get();
@@ -136,7 +147,7 @@ public final class EvaluationState {
         });
     }
 
-    /** Returns the parts that are left out so far. Callers may add to it. */
+    /** Returns the parts of the topology that could not be evaluated so far. Callers may add to the set. */
     public SortedSet<Address> unresolved() {
         return unresolved;
     }
@@ -159,7 +170,10 @@ public final class EvaluationState {
         }
     }
 
-    /** The evaluator knows only that an object lacks an attribute, and not that hosts differ by their driver. */
+    /**
+     * Adds a hint if an expression reads a cloud ID that a host does not have. The evaluator can only say that the
+     * attribute is missing. The reason is that a host's outputs depend on its driver.
+     */
     private static Diagnostic explainCloudId(Diagnostic error, Expression expression) {
         boolean lacksCloudId = CloudId.outputs().stream()
                         .map(EvaluationFailure.MissingAttribute::new)

@@ -34,7 +34,12 @@ public final class ModuleSources {
     private final Function<RemoteSource, Pin> pins;
     private final Map<String, Pin> pinsByLockName = new HashMap<>();
 
-    /** Takes a function that returns the pin of a source whose files are cached, or throws a {@link UserError}. */
+    /**
+     * Creates a resolver.
+     *
+     * @param pins returns the pin of a remote source, which is the exact version to use. It must throw a {@link
+     *     UserError} unless that version's files are in the module cache.
+     */
     public ModuleSources(Function<RemoteSource, Pin> pins) {
         this.pins = pins;
     }
@@ -144,6 +149,7 @@ public final class ModuleSources {
         return inside(ModuleCache.DIRECTORY + "/" + pin.id(), pin.directory() + "/" + source.subdirectory());
     }
 
+    /** Resolves a path against {@code root}, and throws a {@link UserError} if the path leads outside it. */
     private static String inside(String root, String path) {
         Path relative = Path.of("./" + path).normalize();
         if (relative.startsWith("..")) {

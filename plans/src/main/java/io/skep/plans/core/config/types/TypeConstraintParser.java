@@ -103,6 +103,7 @@ public final class TypeConstraintParser {
 
     private TypeConstraint.Member parseMember(Expression expression) {
         if (!(expression instanceof FunctionCall call && call.name().equals("optional"))) {
+            // A Java null as the default makes the attribute required. An optional one defaults to Value.NOTHING.
             return new TypeConstraint.Member(parse(expression), null);
         }
         if (call.arguments().isEmpty() || call.arguments().size() > 2) {
