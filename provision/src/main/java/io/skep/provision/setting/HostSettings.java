@@ -34,14 +34,23 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Expands each setting of a topology into one resource per selected host, such as {@code file.motd["worker-0"]}. */
+/**
+ * Expands each setting of a topology into one resource per selected host, such as {@code
+ * file.motd["worker-0"]}.
+ *
+ * <p>Evaluation yields one resource for a setting's block, which stands for all hosts. This class
+ * replaces that resource, and redirects the dependencies and lifecycle rules that name it to the
+ * per-host resources.
+ */
 public final class HostSettings {
 
     private final Topology topology;
     private final SelectedHosts hosts;
     private final Diagnostics diagnostics;
 
-    /** For each block instance, its resources by host. */
+    /**
+     * Maps a setting's address before expansion to its per-host resources, keyed by host address.
+     */
     private final NavigableMap<Address, NavigableMap<Address, Address>> instances = new TreeMap<>();
 
     private final NavigableMap<Address, Resource> resources;
@@ -92,17 +101,20 @@ public final class HostSettings {
         awaitLabels(setting, hosts.awaited(spec.hosts().orElse(List.of())));
         NavigableMap<Address, Address> byHost = new TreeMap<>();
         instances.put(block, byHost);
-        // Listing a host must not make the others wait for it.
+        // A reference such as hosts = [host.a, host.b] makes the block depend on both hosts. Drop
+        // those dependencies, so that the setting on host a does not wait for host b.
         NavigableSet<Address> shared = new TreeSet<>(setting.dependencies());
         selected.forEach(host -> shared.remove(host.address()));
         for (Candidate host : selected) {
-            // The name outlasts a move of the host's block.
+            // The key uses the host's name, not its address, so it survives a move of the host's block.
             Address address =
                     block.instance(block.unquotedKey().map(key -> key + "/").orElse("") + host.name());
             Entries values = ((Entries) host.bind(setting.spec().with(SettingControls.HOSTS, Value.NOTHING)))
                     .with(Kinds.HOST, Values.text(host.address().toString()));
             NavigableSet<Address> dependencies = new TreeSet<>(shared);
             dependencies.add(host.address());
+            // The setting must still wait for a dropped host if one of its values uses that host's
+            // outputs.
             OpaqueValues.origins(List.of(values)).stream()
                     .map(origin -> Address.parse(origin.resource()))
                     .filter(origin -> setting.dependencies().contains(origin) || Kinds.isFromProvider(origin.kind()))
@@ -115,7 +127,10 @@ public final class HostSettings {
         }
     }
 
-    /** A host whose label is unknown may have the setting or not, so the block counts as left out, like one with an unknown count. */
+    /**
+     * Marks the block as incomplete if it selects hosts by labels that are not known yet. As with
+     * an unknown {@code count}, skep cannot tell which resources the block has.
+     */
     private void awaitLabels(Resource setting, List<Value> labels) {
         if (!labels.isEmpty()) {
             evaluation = evaluation.leavingOut(
@@ -129,7 +144,10 @@ public final class HostSettings {
         }
     }
 
-    /** The engine lists the block, so that its removal is a change of the engine too. */
+    /**
+     * Returns the engine with a dependency on a setting that restarts it. The engine's spec also
+     * lists the setting's block, so that removing the block changes the engine too.
+     */
     private static Resource restartedFor(Resource engine, Address setting) {
         NavigableSet<String> blocks = new TreeSet<>(EngineSpec.of(engine.spec()).restartsFor());
         blocks.add(setting.block().toString());
@@ -142,7 +160,10 @@ public final class HostSettings {
                 engine.location());
     }
 
-    /** A role may well be vacant. An address or a label that matches nothing is more likely a typo. */
+    /**
+     * Warns if a selector matches no host, which is probably a typo. A {@code role=} selector is
+     * exempt, because a swarm may well have no workers.
+     */
     private void warnIfUnmatched(Resource setting, String selector) {
         if (!selector.startsWith("role=")
                 && hosts.matching(List.of(selector)).isEmpty()
@@ -163,8 +184,16 @@ public final class HostSettings {
         }
     }
 
-    /** A setting for several hosts waits for another only on the same host, if that has it. Anything else waits for all. */
+    /**
+     * Returns a resource's dependencies, with each setting block replaced by its per-host
+     * resources.
+     *
+     * <p>Normally a resource waits for the setting on all hosts. The exception is a resource that
+     * is itself a setting for several hosts: {@code unit.app["a"]} waits only for {@code
+     * file.config["a"]}, provided that the file is on host a too.
+     */
     private NavigableSet<Address> dependencies(Resource resource) {
+        // Present only if the resource belongs to a setting block that selects several hosts.
         Optional<Address> host = SettingKinds.of(resource.address())
                 .map(_ -> SettingControls.of(resource.spec()).hostAddress())
                 .filter(own -> instances.values().stream()
@@ -182,6 +211,10 @@ public final class HostSettings {
         return result;
     }
 
+    /**
+     * Gives each per-host resource its block's lifecycle rules. {@code create_only} becomes a rule
+     * that ignores the content.
+     */
     private Directives directives(List<Resource> settings) {
         Directives declared = topology.directives();
         NavigableMap<Address, Lifecycle> lifecycles = new TreeMap<>();
@@ -211,7 +244,10 @@ public final class HostSettings {
         return declared.withLifecycles(lifecycles);
     }
 
-    /** A file has one content, whichever field gives it and whichever path the plan compares. */
+    /**
+     * Returns the paths that a setting ignores. A file's content can appear under three paths in a
+     * plan, so ignoring the content ignores all three.
+     */
     private static List<List<String>> ignoredPaths(Lifecycle lifecycle, boolean createOnly) {
         Stream<String> implied =
                 createOnly || lifecycle.ignores(SettingKind.CONTENT) || lifecycle.ignores(SettingKind.CONTENT_BASE64)

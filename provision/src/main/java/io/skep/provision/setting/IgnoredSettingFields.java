@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What {@code ignore_changes} names in one setting. The state records it in an output, because a removal must leave those fields
- * alone although the block is gone by then.
+ * The fields that {@code ignore_changes} names in one setting. The state keeps them in an output,
+ * because removing the setting must leave those fields alone, and its block is gone by then.
  *
  * @param declared whether the topology is known to declare the setting
- * @param removed whether the topology is known to remove it
+ * @param removed whether the topology is known to remove the setting
  */
 record IgnoredSettingFields(List<String> names, boolean declared, boolean removed) {
 
@@ -39,7 +39,10 @@ record IgnoredSettingFields(List<String> names, boolean declared, boolean remove
                 ignored.removed().contains(target.address()));
     }
 
-    /** A refresh-only plan has no desired specs, like a destroy, but removes nothing. */
+    /**
+     * Returns the kind of plan that reads the setting. A missing desired spec does not prove a
+     * removal, because a refresh-only plan has no desired specs either.
+     */
     Phase phase(RefreshTarget target) {
         if (removed) {
             return Phase.PLAN_OF_REMOVAL;
@@ -51,12 +54,15 @@ record IgnoredSettingFields(List<String> names, boolean declared, boolean remove
         return OpaqueValues.texts(outputs.get(OUTPUT)).toList();
     }
 
-    /** Outputs are merged, so one that the state has is emptied instead of left out. */
+    /**
+     * Adds the ignored fields to the outputs. New outputs are merged into the stored ones, so
+     * leaving out an empty list would keep the stored list. In that case the empty list is written.
+     */
     static Entries record(Entries outputs, List<String> names, Entries stored) {
         return names.isEmpty() && in(stored).isEmpty() ? outputs : outputs.with(OUTPUT, Values.texts(names));
     }
 
-    /** Spells out {@code all} for the kinds. */
+    /** Replaces {@code ignore_changes = all} with the names of all fields of the kind. */
     static List<String> expand(SettingKind kind, List<String> names) {
         return names.contains(IgnoredParts.ALL)
                 ? Stream.concat(

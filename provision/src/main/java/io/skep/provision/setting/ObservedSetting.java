@@ -35,6 +35,7 @@ final class ObservedSetting {
     /** The observed value that holds further differences for the plan, each as a list of before and after. */
     static final String CHANGES = "changes";
 
+    /** The observed value that tells the user what removing the setting does on the host. */
     static final String ON_REMOVAL = "on_removal";
 
     private final ReadContext context;
@@ -61,12 +62,14 @@ final class ObservedSetting {
     private Observed read() throws RemoteException, InterruptedException {
         List<String> claims = question.intent().dropped();
         Setting first = kind.read(target.address(), target.spec());
+        // An heir is another block that takes over a claim of a removed block, as after a rename.
         Map<String, Address> heirs = target.desired().isEmpty() && !claims.isEmpty() ? heirs() : Map.of();
         List<String> dropped = claims.stream()
                 .filter(claim -> !heirs.containsKey(first.record(claim)))
                 .toList();
         if (dropped.isEmpty() && !claims.isEmpty()) {
-            // The plan announces no removal if other blocks have taken over everything.
+            // Heirs have taken over every claim. Reporting the setting as foreign keeps the plan from
+            // announcing a removal.
             return new Observed.Foreign(Objects.requireNonNull(heirs.get(first.record(claims.getFirst())))
                             .block() + " manages it now");
         }
@@ -74,12 +77,17 @@ final class ObservedSetting {
         if (query.isPresent()) {
             return observe(SettingReadings.of(context).read(context, query.get(), host), dropped);
         }
+        // No spec says what to look at on the host, for example because the path is still unknown.
+        // Assume that the state is right.
         return target.stored().isEmpty()
                 ? new Observed.Absent()
                 : present(observation(new SettingFacts(0, Map.of(), List.of())), List.of());
     }
 
-    /** Returns the other blocks on the host by their records. */
+    /**
+     * Maps the name of each undo record that a desired setting on this host uses to that setting's
+     * address. If several settings use one record, the lowest address wins.
+     */
     private Map<String, Address> heirs() {
         Map<String, Address> heirs = new HashMap<>();
         SettingReadings.onHost(context, host)
@@ -103,7 +111,10 @@ final class ObservedSetting {
                 question.intent().withClaims(List.of(), arriving).withSensitive(followsSecret()));
     }
 
-    /** Returns whether the setting comes to a path where the state has another's sensitive content. */
+    /**
+     * Returns whether the setting takes over a path at which, according to the state, another
+     * setting has put sensitive content. The plan must then hide the content that it finds there.
+     */
     private boolean followsSecret() {
         Optional<String> path = target.desired()
                 .flatMap(spec -> kind.read(target.address(), spec).path());
@@ -123,17 +134,20 @@ final class ObservedSetting {
         Setting setting = kind.read(target.address(), question.specs().getFirst());
         SettingObservation seen = observation(facts);
         boolean exists = (facts.isSimulated() ? setting.simulated() : setting).observe(seen);
+        // Work out what a removal would do, without running it, so that a plan can describe it.
         Optional<SettingChange> removal = target.stored()
                 .filter(question.specs()::contains)
                 .map(spec -> SettingChange.decide(
                         kind,
                         target.address(),
                         spec,
-                        true,
+                        /* remove= */ true,
                         facts,
                         question.intent().withClaims(dropped, List.of())));
         boolean loses = removal.filter(SettingChange::losesContent).isPresent();
         publish(facts, seen, loses);
+        // An interrupted update may have left claims that the stored spec no longer has. The
+        // setting counts as present until they are undone.
         boolean owesRemoval = target.stored().isPresent()
                 && !kind.read(target.address(), target.spec())
                         .claims()
@@ -145,13 +159,18 @@ final class ObservedSetting {
         if (ignored.removed() && loses) {
             seen.hideStoredContent();
         }
+        // An earlier apply changed the setting, but did not get to the restart or reboot that
+        // follows.
         if (facts.has("due")) {
             seen.change("restart_due", Values.bool(true), Values.bool(false));
         }
         return present(seen, removal.map(SettingChange::effects).orElse(List.of()));
     }
 
-    /** A removal that is still on trial may yet be undone. */
+    /**
+     * Returns whether the host still has an undo record of the setting. A change on trial counts
+     * too, because reverting a removal brings its record back.
+     */
     private boolean isRecorded(SettingFacts facts, Setting setting) {
         return facts.all("trial", "subject")
                         .contains(kind.keyword() + " " + SettingScript.id(target.address(), setting))
@@ -160,6 +179,7 @@ final class ObservedSetting {
                         .anyMatch(record -> record.exists() || record.isOwnedBy(context.ownership()));
     }
 
+    /** Stores what was read in {@link SettingReadings}, for the plan's checks and steps. */
     private void publish(SettingFacts facts, SettingObservation seen, boolean loses) {
         List<Diagnostic> warnings = new ArrayList<>(seen.warnings());
         if (seen.hasUnrecordedSharing()
@@ -175,6 +195,11 @@ final class ObservedSetting {
                 .ifPresent(_ -> readings.desired().put(target.address(), facts));
     }
 
+    /**
+     * Returns the claims that are new to this topology, but already have an undo record of format
+     * 1. That format names no owner. If no setting in this state uses the record, another topology
+     * must have written it.
+     */
     private List<String> arriving(Setting setting, SettingFacts facts) {
         return setting.claims().stream()
                 .filter(claim -> facts.record(setting.record(claim)).isFormatOne()

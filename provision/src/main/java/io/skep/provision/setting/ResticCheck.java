@@ -28,16 +28,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Says where a host would have no restic, or one that is too old for a repository, and where an archive cannot be used. Refuses
- * only what is certain to fail.
+ * Checks during planning that each host that needs restic will have a usable one. It reports a
+ * missing package, a version that is too old for a repository, and an archive that cannot be
+ * installed. A problem is an error only if the apply is certain to fail, and otherwise a warning.
  */
 public final class ResticCheck implements PlanCheck {
 
     /**
      * The restic that a host will have after the plan.
      *
-     * @param certain whether the host reported it, and nothing else in the plan may bring another
-     * @param changes whether the plan installs it
+     * @param certain whether the host itself reported this version, and no other setting or hook in
+     *     the plan could install a different one
+     * @param changes whether the plan installs restic
      */
     private record Expected(HostRestic restic, boolean certain, boolean changes) {}
 
@@ -93,7 +95,10 @@ public final class ResticCheck implements PlanCheck {
             }
         }
 
-        /** The packages of EPEL and SPAL add repositories that have restic. */
+        /**
+         * Returns whether a setting installs restic itself, or the EPEL or SPAL repository, which
+         * have it.
+         */
         private static boolean mayBringRestic(Setting setting) {
             return setting instanceof PackageSetting packages
                     && packages.names().stream().anyMatch(name -> name.matches(".*(epel|spal|restic).*"));
@@ -158,6 +163,8 @@ public final class ResticCheck implements PlanCheck {
             hosts.forEach((host, expected) -> {
                 boolean isManager =
                         TopologyFacts.SwarmNode.of(spec(host.node())).isManager();
+                // A manager lists the snapshots if the volume's host is lost. If that host's restic
+                // is too old as well, report only that host.
                 boolean needsRepository = host.equals(volumeHost) || (isManager && !isOld(volumeHost));
                 if (needsRepository && expected.restic().isOld()) {
                     reportTooOld(backup, format, host, expected);
@@ -165,7 +172,11 @@ public final class ResticCheck implements PlanCheck {
             });
         }
 
-        /** Whichever host opens a new repository first decides its format. */
+        /**
+         * Returns whether a repository that is not known to have format 2 may turn out to have it.
+         * A new repository gets its format from the first host that opens it, so one host with a
+         * recent restic is enough.
+         */
         private boolean mayGetFormatTwo(Address backup, Format format) {
             if (format != Format.ABSENT) {
                 return format == Format.UNKNOWN;

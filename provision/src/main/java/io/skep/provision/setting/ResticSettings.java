@@ -30,7 +30,10 @@ final class ResticSettings {
 
     private ResticSettings() {}
 
-    /** Returns whether this is the package that backups imply, or the user's block in its place. */
+    /**
+     * Returns whether a setting is {@code package.skep_restic}. Backups imply that block, unless
+     * the user declares it.
+     */
     static boolean isPackage(Address setting) {
         return PackageSetting.programOf(setting.block().toString())
                 .filter("restic"::equals)
@@ -53,7 +56,8 @@ final class ResticSettings {
                 ? hosts.matching(needing)
                 : listed.map(hosts::matching).orElse(hosts.all());
         List<String> taken = new ArrayList<>();
-        // An archive without "hosts" takes the hosts in need from the package.
+        // Leave out the hosts that a block of higher precedence serves. Every restic block serves the hosts
+        // that it lists. One without "hosts" wins only against the package, on the hosts that need restic.
         of(Kinds.RESTIC, resources)
                 .forEach(archive -> taken.addAll(listedHosts(archive).orElse(isArchive ? List.of() : needing)));
         return candidates.stream()
@@ -65,7 +69,10 @@ final class ResticSettings {
         return SettingControls.of(setting.spec()).hosts();
     }
 
-    /** A manager needs restic too, because it lists the snapshots when a volume's host is lost. */
+    /**
+     * Returns selectors for the hosts that need restic: the hosts of backed-up volumes, and the
+     * managers, which list the snapshots when a volume's host is lost.
+     */
     private static List<String> selectorsOfHostsInNeed(SortedMap<Address, Resource> resources) {
         Stream<String> withBackups = of(Kinds.BACKUP, resources)
                 .map(backup ->

@@ -68,7 +68,8 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
             Entries host = hosts.getOrDefault(address, Entries.NONE);
             Optional<SettingFacts> answer =
                     Optional.ofNullable(SettingReadings.of(context).desired().get(setting.getKey()));
-            // The plan may yet replace the host, so its image counts too.
+            // Check both the restic that the host reports and the one that its image would provide,
+            // because the plan may yet replace the host.
             anyOld |= HostRestic.of(spec, host, answer).isOld()
                     || HostRestic.of(spec, host, Optional.empty()).isOld();
             if (answer.filter(said -> isInstalled(spec, said)).isPresent()) {
@@ -90,7 +91,10 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         return setting instanceof ResticSetting archive ? archive.version(facts).isPresent() : facts.has("version");
     }
 
-    /** Opens a local archive once. It may be missing for a simulated host, because the directory of a test has none. */
+    /**
+     * Reads a local archive's architecture into {@code archives}, once for each archive. A missing
+     * archive is no problem for a simulated host, because a test's directory has no archives.
+     */
     private void examine(ReadContext context, InstallerFile archive, Entries host) {
         if (archive.isUrl()
                 || archives.containsKey(archive)

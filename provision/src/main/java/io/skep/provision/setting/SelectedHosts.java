@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 /** Selects a topology's hosts for a setting, and gives {@code self} its meaning on each. */
 final class SelectedHosts {
 
-    /** No declared name has a tilde. */
+    /**
+     * The placeholder host that {@code self} refers to until {@link Candidate#bind} puts a real
+     * host in its place. The tilde keeps it apart from every declared name.
+     */
     private static final String ANY_HOST = "host.self~";
 
     private static final List<String> OUTPUTS = List.of("address", "private_address", "id", "user");
@@ -62,7 +65,10 @@ final class SelectedHosts {
             };
         }
 
-        /** Returns the unknown value, if any, on which it depends whether a selector matches. */
+        /**
+         * Returns the label's value if it is still unknown and decides whether the selector
+         * matches.
+         */
         Optional<Value> awaited(String selector) {
             String[] parts = selector.split("=", 3);
             return Optional.of(selector)
@@ -85,6 +91,9 @@ final class SelectedHosts {
             return known;
         }
 
+        /**
+         * Returns one label's value. If the whole map is unknown, the map stands in for the label.
+         */
         private Value label(String key) {
             return labels instanceof Entries entries ? entries.get(key) : labels;
         }
@@ -123,6 +132,10 @@ final class SelectedHosts {
             };
         }
 
+        /**
+         * Returns whether a value is a plain field of {@code self}, not an expression that uses
+         * one.
+         */
         private static boolean isPlaceholder(Value.Later later) {
             return later.source().captured().entries().isEmpty()
                     && later.source().expression().startsWith(ANY_HOST);
@@ -183,8 +196,9 @@ final class SelectedHosts {
     }
 
     /**
-     * Leaves out sensitive labels, which a selection or {@code self} would give away, and those that take an output of one of skep's
-     * own resources, which stay references in every plan.
+     * Leaves out the labels that neither a selector nor {@code self} may use. Using a sensitive
+     * label would reveal its value. A label that takes an output of one of skep's own resources
+     * stays a reference in every plan, so no plan could match it.
      */
     private static Value selectable(Value value) {
         boolean isLeftOut = value instanceof Value.Later later
@@ -193,6 +207,10 @@ final class SelectedHosts {
         return isLeftOut ? Value.NOTHING : OpaqueValues.mapElements(value, SelectedHosts::selectable);
     }
 
+    /**
+     * Merges an engine's labels with its node's labels, which win. The result is unknown if either
+     * map is.
+     */
     private static Value merge(Value ofEngine, Value ofNode) {
         Entries both = Entries.of(Map.of("engine", ofEngine, "node", ofNode));
         return ofEngine instanceof Value.Later || ofNode instanceof Value.Later

@@ -39,7 +39,10 @@ public final class SettingBlock implements BlockType {
 
     private final SettingKind kind;
 
-    /** Decides which of a kind's records reads the other fields. */
+    /**
+     * Reads {@code absent} alone. Its value decides which class reads the other fields, so it must
+     * be known.
+     */
     private record Presence(MaybeKnown<Boolean> absent) {
         static final SpecReader<Presence> READER = SpecReader.of(Presence.class);
     }
@@ -76,7 +79,10 @@ public final class SettingBlock implements BlockType {
                 .orElseGet(() -> address.withModule("").dashedName());
     }
 
-    /** A resource's key is {@code HOST} or {@code KEY/HOST}. */
+    /**
+     * Returns the block instance from which a per-host resource was expanded. The resource's key is
+     * {@code HOST}, or {@code KEY/HOST} if the block is repeated.
+     */
     @Override
     public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
         String key = resource.unquotedKey().orElse("");
@@ -93,6 +99,8 @@ public final class SettingBlock implements BlockType {
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
 
+        // Restarting the engine needs a drain, so the plan should know whether "restart" names the
+        // engine.
         if (SettingControls.mayNameEngineUnit(block.body().get("restart"))) {
             block.checkKnown("restart", Attribute.Need.PREFERABLY_TO_PLAN);
         }
@@ -102,7 +110,9 @@ public final class SettingBlock implements BlockType {
                 block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
             }
         });
-        // An error at the field would wait for the plan's values, but no output of a host is a selector.
+        // Reject "hosts" if it uses an output of skep's own resources, such as host.web.address,
+        // which can never be a selector. Report this at the block: an error at the field would be
+        // held back until the plan knows the value.
         Value hosts = spec.get(SettingControls.HOSTS);
         if (OpaqueValues.containsUnknown(hosts)
                 && OpaqueValues.origins(List.of(hosts)).stream().noneMatch(Value.Origin::isFromProvider)) {

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  * What one refresh has read of all hosts' settings. The first read on a host asks for all of its settings in one command.
  * Thread-safe.
  *
- * @param desired the facts about each setting whose configured form could be read
+ * @param hosts the cached answers, by host
+ * @param desired the facts about each setting whose desired spec could be read
+ * @param all the reading of every setting that was read, including the settings that the plan removes
  */
 record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFacts> desired, Map<Address, Reading> all) {
 
@@ -43,7 +45,7 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
      * What the plan needs to know about one setting besides its values.
      *
      * @param losesContent whether its removal would delete content that skep did not write
-     * @param warnings those that hold whether or not it changes
+     * @param warnings the warnings to show even if the plan does not change the setting
      */
     record Reading(SettingFacts facts, SettingIntent intent, boolean losesContent, List<Diagnostic> warnings) {}
 
@@ -60,7 +62,8 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
             List<Entries> specs = Stream.concat(target.stored().stream(), target.desired().stream())
                     .filter(spec -> isReadable(kind, target, spec))
                     .toList();
-            // After an interrupted update, only the outputs still name what the stored spec has dropped.
+            // Take the claims from the outputs too. If an update that drops a package was interrupted,
+            // the stored spec no longer names that package, but the outputs still do.
             List<String> claims = Stream.concat(
                             target.stored().stream()
                                     .flatMap(spec -> kind.read(target.address(), spec).claims().stream()),
@@ -75,21 +78,28 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
                     new SettingIntent(
                             ignored.phase(target),
                             IgnoredSettingFields.expand(kind, ignored.names()),
-                            claims,
-                            List.of(),
-                            Optional.empty(),
-                            false,
+                            /* dropped= */ claims,
+                            /* arriving= */ List.of(),
+                            /* differs= */ Optional.empty(),
+                            /* sensitive= */ false,
                             SettingIntent.loginOf(context.outputs(SettingType.host(target))),
                             context.ownership()));
         }
 
-        /** Returns whether the fields are known that say what to look at on the host. */
+        /**
+         * Returns whether all fields that say what to look at on the host, such as the path, are
+         * known.
+         */
         static boolean namesSubject(Entries spec) {
             return Stream.of("path", "name", "device", "type", "size", "match", "after", "before")
                     .map(spec::get)
                     .noneMatch(OpaqueValues::containsUnknown);
         }
 
+        /**
+         * Returns whether the host can be asked about a spec. A desired spec must also be valid,
+         * apart from mistakes in its content.
+         */
         private static boolean isReadable(SettingKind kind, RefreshTarget target, Entries spec) {
             return kind.read(target.address(), spec).isReadable(target, spec)
                     && namesSubject(spec)
@@ -127,6 +137,7 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
                 .filter(other -> SettingType.host(other).equals(host));
     }
 
+    /** Returns the host's answer to a query, and asks the host if the answer is not cached. */
     SettingFacts read(ReadContext context, Query query, Address host) throws RemoteException, InterruptedException {
         HostAnswers known = hosts.computeIfAbsent(host, _ -> new HostAnswers());
         known.lock.lockInterruptibly();
@@ -137,7 +148,8 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
             SettingFacts facts = Objects.requireNonNull(known.answers.get(query));
             if (facts.status() != 0) {
                 throw new RemoteException(
-                        "cannot read it on " + host.label() + ": " + String.join("; ", facts.output()), false);
+                        "cannot read it on " + host.label() + ": " + String.join("; ", facts.output()),
+                        /* retryable= */ false);
             }
             return facts;
         } finally {
@@ -145,6 +157,10 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
         }
     }
 
+    /**
+     * Sends one query along with the unanswered queries of the host's other settings. A failure is
+     * cached, so that an unreachable host is tried only once.
+     */
     private static void ask(ReadContext context, Query first, Address host, HostAnswers known)
             throws RemoteException, InterruptedException {
         if (known.failure.isPresent()) {
@@ -163,7 +179,7 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
                 throw new RemoteException(
                         "cannot read the settings of " + host.label() + ": "
                                 + result.stderr().strip(),
-                        true);
+                        /* retryable= */ true);
             }
             for (int index = 0; index < queries.size(); index++) {
                 known.answers.put(queries.get(index), answers.get(index));

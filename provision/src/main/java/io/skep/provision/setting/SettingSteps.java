@@ -34,8 +34,8 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         List<String> dropped = storedClaims(address);
         dropped.removeAll(kind.read(address, spec).claims());
         List<String> ignored = IgnoreChanges.fields(context.lifecycle(address));
-        // A create ignores nothing but the content. The file may be there already, as on the data disk of a replaced
-        // host.
+        // On a create, ignore_changes applies only to the content. The content is kept because the
+        // file may exist already, for example on the data disk of a replaced host.
         List<String> kept = IgnoredSettingFields.expand(kind, ignored).stream()
                 .filter(field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
                 .toList();
@@ -50,11 +50,12 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                     Values.texts(
                             update.differences().stream().map(Difference::path).toList()));
         }
-        return changeAndRestart(address, values, false, withoutHeirs(address, spec, dropped));
+        return changeAndRestart(address, values, /* remove= */ false, withoutHeirs(address, spec, dropped));
     }
 
     List<Step> removal(Address address, Entries before) {
-        // The host's record has all that is needed, and the source of a secret may be gone.
+        // Leave the content out of the step. The host's undo record has all that a removal needs,
+        // and sensitive content may come from a source that no longer exists.
         Entries spec = before.with(SettingKind.CONTENT, Value.NOTHING)
                 .with(SettingKind.CONTENT_BASE64, Value.NOTHING)
                 .with(ObservedSetting.CHANGES, Value.NOTHING);
@@ -76,7 +77,7 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                         && !IgnoredSettingFields.hasContent(ignored));
         Entries values = loses ? spec.with(ChangeSetting.LOSES_CONTENT, Values.bool(true)) : spec;
         return changeAndRestart(
-                address, with(values, ChangeSetting.KEPT, IgnoredSettingFields.expand(kind, ignored)), true, dropped);
+                address, with(values, ChangeSetting.KEPT, IgnoredSettingFields.expand(kind, ignored)), /* remove= */ true, dropped);
     }
 
     private static Entries with(Entries spec, String field, List<String> items) {
@@ -127,7 +128,11 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         return records;
     }
 
-    /** Returns the change, followed by its reboot or the engine's restart if the engine's own steps do not cover that. */
+    /**
+     * Returns the step that changes the setting. The engine's own steps normally perform any reboot
+     * or engine restart that must follow. Where they do not, a {@link RestartForSettings} step is
+     * added.
+     */
     private List<Step> changeAndRestart(Address address, Entries spec, boolean remove, List<String> dropped) {
         Address host = OnHostType.hostOf(address, spec);
         SettingControls controls = SettingControls.of(spec);
@@ -146,11 +151,13 @@ record SettingSteps(SettingKind kind, PlanContext context) {
             change = new ChangeSetting(address, marked, remove, dropped, markers, change.rolling());
         }
         if (remove && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
-            // The steps of a new engine know only the blocks that remain.
-            return List.of(change, new RestartForSettings(address, host, Entries.NONE, true));
+            // A new engine's steps restart only for the blocks in the topology, so a removed block
+            // needs a restart step of its own.
+            return List.of(change, new RestartForSettings(address, host, Entries.NONE, /* newEngine= */ true));
         }
+        // A host without an engine has no engine steps that would reboot it.
         return reboots && !hasEngine
-                ? List.of(change, new RestartForSettings(address, host, Entries.NONE, false))
+                ? List.of(change, new RestartForSettings(address, host, Entries.NONE, /* newEngine= */ false))
                 : List.of(change);
     }
 
@@ -166,7 +173,10 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                 .isPresent();
     }
 
-    /** Returns false for a host that this plan sets up, where a mistake interrupts nothing. */
+    /**
+     * Returns whether a change could interrupt something on the host. That is not so if this plan
+     * replaces the host, or if it sets up the host or its engine and finds no engine there yet.
+     */
     private boolean isInUse(Address host) {
         boolean isNew =
                 context.change(host) instanceof Change.Create || context.change(host.engine()) instanceof Change.Create;

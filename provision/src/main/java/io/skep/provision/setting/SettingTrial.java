@@ -26,6 +26,7 @@ import java.util.Set;
 /**
  * A change that the host reverts after a minute, unless skep confirms it through a new login.
  *
+ * @param host the connection that was open before the change
  * @param token identifies the trial on the host
  * @param change what the host said when it made the change
  */
@@ -41,10 +42,16 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
 
     private static final int SECONDS = 60;
 
-    /** A limit on new connections, such as that of ufw, lifts after half a minute without any. */
+    /**
+     * The pause before the last login attempt. A firewall's limit on new connections, such as
+     * ufw's, lifts after half a minute without a connection.
+     */
     private static final int QUIET_SECONDS = 31;
 
-    /** The logins that follow each other within seconds. One more follows a quiet period, if the trial lasts long enough. */
+    /**
+     * How many logins are tried within seconds of each other. One more attempt follows after {@link
+     * #QUIET_SECONDS}, if the trial has enough time left.
+     */
     private static final int QUICK_ATTEMPTS = 3;
 
     // The exit statuses of END.
@@ -55,7 +62,9 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
         return TimeLimits.scale(Duration.ofSeconds(SECONDS));
     }
 
-    /** Says what a revert has left, if the host reported one. */
+    /**
+     * Describes for the user how far the host undid a change. Empty if the host reported no revert.
+     */
     static String outcome(SettingFacts facts) {
         String lasting =
                 String.join(", and ", facts.all("lasting").stream().distinct().toList());
@@ -83,7 +92,8 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 }
                 break;
             } catch (RemoteException failure) {
-                // sshd refuses connections while it restarts, but it penalizes an address for each rejected login.
+                // Retry a refused connection, because sshd may be restarting. Do not retry a
+                // rejected login, because sshd penalizes the client's address for each one.
                 if (failure instanceof LoginRejectedException || !mayRetry(attempt, start)) {
                     throw new UserError(
                             target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
@@ -93,7 +103,7 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 context.sleep(Duration.ofSeconds(attempt == QUICK_ATTEMPTS ? QUIET_SECONDS : attempt));
             }
         }
-        throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", true);
+        throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", /* retryable= */ true);
     }
 
     private boolean mayRetry(int failedAttempts, Instant start) {

@@ -40,7 +40,7 @@ public final class SettingsCheck implements PlanCheck {
 
     private static final String CANNOT_BE_APPLIED = "Setting cannot be applied";
 
-    /** The users and groups that need no warning on a host that cannot be asked yet. */
+    /** The users and groups that skep assumes to exist on a host that it cannot query yet. */
     private static final Set<String> USUAL_ACCOUNTS =
             Set.of("root", "daemon", "bin", "adm", "nobody", "nogroup", "users", "www-data", "docker");
 
@@ -85,6 +85,10 @@ public final class SettingsCheck implements PlanCheck {
         return diagnostics.toList();
     }
 
+    /**
+     * Checks the settings of one host: those that it has after the plan, and those that the plan
+     * removes or replaces.
+     */
     private static final class HostCheck {
         private final PlanContext context;
         private final Address host;
@@ -114,13 +118,20 @@ public final class SettingsCheck implements PlanCheck {
             }
         }
 
-        /** What was read of a machine that the plan replaces says nothing about the next one. */
+        /**
+         * Returns what the refresh read about a setting. Empty if the plan replaces the host,
+         * because the old machine says nothing about the new one.
+         */
         private Optional<Reading> reading(Planned planned) {
             return context.survey(SettingReadings.class)
                     .map(readings -> readings.all().get(planned.address()))
                     .filter(_ -> !(context.change(host) instanceof Change.Replace));
         }
 
+        /**
+         * Returns what the setting's step would decide from the refresh's facts, without running
+         * it. Empty if there are no facts or no step, or if the host does not remain.
+         */
         private Optional<SettingChange> decide(Planned planned, List<Step> steps) {
             return reading(planned)
                     .filter(_ -> OnHostType.hostRemains(context, host))
@@ -147,11 +158,18 @@ public final class SettingsCheck implements PlanCheck {
                                     .withHint("Put back what you need, and then delete that directory.")));
         }
 
+        /**
+         * Reports the settings that manage the same thing as this one, or that edit what it
+         * manages.
+         *
+         * @param held the first setting that manages each thing; this method adds to it
+         */
         private void checkConflicts(Planned planned, Map<String, Planned> held) {
             for (String thing : planned.setting().holds()) {
                 Planned other = held.putIfAbsent(thing, planned);
                 if (other != null) {
-                    // A file and a unit that agree do no harm until one is removed.
+                    // A file block and a unit block with the same content do no harm until one of
+                    // them is removed, so they get only a warning.
                     boolean agree = !other.kind().equals(planned.kind())
                             && planned.values().get(SettingKind.CONTENT) instanceof Value.Text text
                             && text.equals(other.values().get(SettingKind.CONTENT));
@@ -225,7 +243,8 @@ public final class SettingsCheck implements PlanCheck {
                     ? update.after()
                     : planned.values();
             context.survey(SettingReadings.class)
-                    // The refresh has read what the block named before the plan made that unknown.
+                    // A field such as the path may have become unknown since the refresh, if it depends on
+                    // a resource that this plan changes. The facts are then about the old path, so skip them.
                     .filter(readings -> readings.desired().containsKey(planned.address())
                             && SettingReadings.Question.namesSubject(after))
                     .flatMap(_ -> decide(
@@ -233,7 +252,10 @@ public final class SettingsCheck implements PlanCheck {
                     .ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
         }
 
-        /** The host cannot say yet what mode the file of a line has. */
+        /**
+         * Warns if a sensitive line goes into a world-readable file that this plan creates. The
+         * file does not exist yet, so its mode comes from its block and not from the host.
+         */
         private void warnIfInNewPublicFile(Planned line) {
             if (!line.address().is("line") || !SettingObservation.isSensitive(line.values())) {
                 return;
@@ -256,6 +278,10 @@ public final class SettingsCheck implements PlanCheck {
             }
         }
 
+        /**
+         * Warns about an owner or group that no block creates. Used when the host has given no
+         * facts.
+         */
         private void guessAccounts(Planned planned) {
             planned.setting().needs().stream()
                     .filter(account ->
@@ -268,6 +294,7 @@ public final class SettingsCheck implements PlanCheck {
                             "Unless the host's image has it, correct the name, add a user block or use a numeric ID."));
         }
 
+        /** Reports the refusals, missing things and warnings of a setting's decision. */
         private void report(Planned planned, SettingChange change) {
             Optional<String> path = planned.setting().path();
             List<Planned> samePath = removed.stream()
@@ -284,7 +311,8 @@ public final class SettingsCheck implements PlanCheck {
                                     + gone.address().block() + " comes first.",
                             "To see what it changes, apply the removal alone first."));
             for (String problem : change.refusals()) {
-                // The obstacle may be a path or an ID that another block leaves first.
+                // The obstacle may be a path or an ID of a block that this plan removes first. The
+                // step may then succeed, so only warn.
                 boolean mayClear = !samePath.isEmpty()
                         || removed.stream()
                                 .anyMatch(gone -> problem.endsWith(
@@ -324,7 +352,11 @@ public final class SettingsCheck implements PlanCheck {
             change.warnings().forEach(warning -> add(planned, warning));
         }
 
-        /** Returns whether a block names the thing, which is a noun and a name, such as {@code user ann}. */
+        /**
+         * Returns whether a block on the host provides a thing, such as {@code user ann}. A package
+         * or command counts only if this plan changes it. The engine provides the group {@code
+         * docker}.
+         */
         private boolean isProvided(String thing) {
             return (thing.equals("group docker") && context.spec(host.engine()).isPresent())
                     || settings.stream()
@@ -332,6 +364,12 @@ public final class SettingsCheck implements PlanCheck {
                                     && (other.changes() || !other.kind().has(Trait.PROVIDES_ANYTHING)));
         }
 
+        /**
+         * Returns whether the plan might bring a missing thing, although no block names it. Another
+         * package or command that changes may install anything, and a new engine may bring files
+         * and kernel parameters. A device can come only from a change to the existing host, or from
+         * a command.
+         */
         private boolean mayBeProvided(Planned planned, String thing) {
             Stream<Planned> running = settings.stream()
                     .filter(other ->

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  */
 public final class SettingsOrder implements OrderRule {
 
+    /** A setting's step, with its node in the step graph. */
     private record Placed(Node node, ChangeSetting step, SettingKind kind, SettingControls spec) {
 
         boolean precedesEngine() {
@@ -52,7 +53,10 @@ public final class SettingsOrder implements OrderRule {
             return ResticSettings.installsRestic(step.address());
         }
 
-        /** Returns whether the place beside the engine matters, and is not only the default. */
+        /**
+         * Returns whether the setting requires its position before or after the engine, as opposed
+         * to having it by default.
+         */
         boolean insists() {
             return spec.beforeEngine().known().isPresent() || step.address().is(Kinds.MOUNT) || spec.interruptsEngine();
         }
@@ -84,8 +88,11 @@ public final class SettingsOrder implements OrderRule {
                                 SettingControls.of(step.spec())));
             }
         }
+        // Run each host's settings one after another.
         byHost.values().forEach(settings -> chain(graph, settings));
         List<Diagnostic> warnings = new ArrayList<>();
+        // Place the settings that require their position first, so that no default gets in their
+        // way.
         byHost.forEach((host, settings) -> settings.stream()
                 .filter(each -> each.insists() && !placeBesideEngine(graph, context, each))
                 .forEach(each -> warnings.add(SettingWarnings.SETTING_OUT_OF_ORDER
@@ -97,6 +104,7 @@ public final class SettingsOrder implements OrderRule {
         byHost.values().stream()
                 .flatMap(List::stream)
                 .forEach(each -> unknownReboot(context, each).ifPresent(warnings::add));
+        // Place the other settings: first those that follow the engine, then those that precede it.
         for (boolean before : List.of(false, true)) {
             byHost.values().stream()
                     .flatMap(settings -> settings.reversed().stream())
@@ -106,10 +114,11 @@ public final class SettingsOrder implements OrderRule {
         context.addresses(Kinds.HOST).stream()
                 .filter(host -> context.change(host) instanceof Change.Delete)
                 .forEach(host -> afterDrain(graph, host, byHost.values()));
+        // Roll out each block in batches. Its removals and its other changes are separate rollouts.
         byHost.values().stream()
                 .flatMap(List::stream)
                 .filter(each -> each.step().rolling())
-                // OutageOrder orders a swarm's restarts.
+                // Skip a setting that restarts a swarm node, because OutageOrder orders those restarts.
                 .filter(each -> !each.spec().interruptsEngine()
                         || context.spec(each.step().target().node()).isEmpty())
                 .collect(Collectors.groupingBy(
@@ -171,6 +180,9 @@ public final class SettingsOrder implements OrderRule {
         }
     }
 
+    /**
+     * Adds a setting's index to {@code order}, after the indexes of the settings that it waits for.
+     */
     private static void visit(StepGraph graph, List<Placed> settings, int index, SequencedSet<Integer> order) {
         for (int other = 0; other < settings.size() && !order.contains(index); other++) {
             if (other != index
@@ -183,7 +195,10 @@ public final class SettingsOrder implements OrderRule {
         order.add(index);
     }
 
-    /** Returns false if the setting should come before the engine's steps, but cannot. */
+    /**
+     * Orders a setting before or after the steps of its host's engine and node. Returns false if
+     * the setting should come before the engine's steps, but cannot.
+     */
     private static boolean placeBesideEngine(StepGraph graph, PlanContext context, Placed setting) {
         Address host = setting.step().target();
         List<Node> engine = graph.steps(host.engine());
@@ -199,7 +214,8 @@ public final class SettingsOrder implements OrderRule {
             return true;
         }
         if (interrupts && !engine.isEmpty()) {
-            // With the node drained first, a change that breaks one engine is not yet on the next host.
+            // Change the setting only after the node is drained. Nodes are drained in turn, so a change
+            // that breaks one engine has not yet reached the next host.
             node.reversed().stream()
                     .filter(step -> graph.comesAfter(engine.getFirst(), step))
                     .forEach(step -> order(graph, step, self));

@@ -28,7 +28,7 @@ final class SharedDiagnostics {
     /**
      * Adds a diagnostic of one host.
      *
-     * @param resources the resources whose blocks can accept it, if it is a warning
+     * @param resources for a warning, the resources in whose blocks the user can accept that warning
      * @param lead the text that comes before the hosts
      * @param rest the diagnostic, whose detail comes after the hosts
      */

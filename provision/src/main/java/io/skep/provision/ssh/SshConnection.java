@@ -89,7 +89,7 @@ final class SshConnection implements Connection {
                 }
             }
         } catch (LinkLostException e) {
-            throw new RemoteException("the connection to " + host + " was lost", true, e);
+            throw new RemoteException("the connection to " + host + " was lost", /* retryable= */ true, e);
         } finally {
             sudoLock.unlock();
         }
@@ -185,7 +185,7 @@ final class SshConnection implements Connection {
         try {
             upload(() -> Files.newInputStream(file), Files.size(file), path, "0600");
         } catch (IOException e) {
-            throw new RemoteException("cannot read " + file + " to copy it to " + host, false, e);
+            throw new RemoteException("cannot read " + file + " to copy it to " + host, /* retryable= */ false, e);
         }
     }
 
@@ -264,20 +264,20 @@ final class SshConnection implements Connection {
                     stdout.reset();
                 }
             } catch (IOException e) {
-                throw new RemoteException("cannot read the input to send to " + host, false, e);
+                throw new RemoteException("cannot read the input to send to " + host, /* retryable= */ false, e);
             }
         }
     }
 
     private RemoteException connectionLost(String displayName, LinkLostException e) {
         return new RemoteException(
-                "the connection to " + host + " was lost while running: " + Command.describe(displayName), true, e);
+                "the connection to " + host + " was lost while running: " + Command.describe(displayName), /* retryable= */ true, e);
     }
 
     private void requireSuccess(String failure, CommandResult result) throws RemoteException {
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    failure + " on " + host + ": " + result.stderr().strip(), false);
+                    failure + " on " + host + ": " + result.stderr().strip(), /* retryable= */ false);
         }
     }
 
@@ -307,7 +307,8 @@ final class SshConnection implements Connection {
                 timeout = query.timeout().compareTo(timeout) > 0 ? query.timeout() : timeout;
             }
             paths.forEach(path -> scripts.add(FileScripts.read(path)));
-            // No file or output can contain a random boundary, and the host needs no temporary file.
+            // Each read's output ends with the boundary and a three-digit exit code, and its stderr with the
+            // boundary alone. The boundary is random, so no file or output contains it.
             // A subshell for each read costs less than a new shell, and most of the files do not exist.
             String boundary = "skep-" + UUID.randomUUID();
             String script = DetachedScripts.SELECT_LOCAL_ENGINE + "\nfor script in " + Command.quoteAll(scripts)

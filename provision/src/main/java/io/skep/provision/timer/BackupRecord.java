@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a host has recorded about the backups of a volume, or about its drills. It is no part of the observed state, which would make
- * saved plans stale.
+ * What a host has recorded about the backups of a volume, or about its restore drills. It is not
+ * part of the observed state, because every scheduled run would then make saved plans stale.
  *
+ * @param installed when the timer's script was last written
  * @param lastGood when the last successful run began
  * @param lastEmpty when a backup last found no files, unless a good one has followed
+ * @param runningSince when the run in progress began, if there is one
  * @param failure why the last run failed, if it did
  * @param outdated whether the script is that of skep 0.3.0, which counts every snapshot as good
  */
@@ -35,6 +37,7 @@ public record BackupRecord(
 
     private static final Duration TOLERANCE = Duration.ofHours(1);
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
+    /** A line that only the backup script of skep 0.3.0 has. */
     static final String OUTDATED_LINE = "try backup --host \"$topology\" --tag \"$name\" _data";
 
     private static final String READ = """
@@ -48,7 +51,12 @@ public record BackupRecord(
             for each in good empty failure; do if text=$(value $each); then printf '%s %s\\n' $each "$text"; fi; done
             """;
 
-    /** The arguments after the timer and the volume are SERIES=TIME. Prints the volume's own series. */
+    /**
+     * Sets the host's last good backup from the repository's snapshots, and prints the volume's
+     * series. A <em>series</em> identifies one volume's snapshots, as opposed to those of an
+     * earlier volume with the same name. The arguments are the timer, the volume, and {@code
+     * SERIES=TIME} for each series.
+     */
     private static final String SEED =
             "set -eu; run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1\n" + BackupScript.RECORDS + """
             mkdir -p "$run" "$state"
@@ -82,7 +90,11 @@ public record BackupRecord(
         return Command.readOnly("sh", "-c", READ, "sh", timer, OUTDATED_LINE);
     }
 
-    /** Makes the newest good snapshot of the volume's own series the last good backup. The list has the oldest first. */
+    /**
+     * Returns the command that runs {@link #SEED} with the newest good snapshot of each series.
+     *
+     * @param snapshots the repository's snapshots, oldest first
+     */
     static Command seedCommand(String volume, List<Snapshot> snapshots) {
         return Command.mutating(Stream.concat(
                         Stream.of("sh", "-c", SEED, "sh", BackupScript.timerOf(volume), volume),
@@ -119,7 +131,10 @@ public record BackupRecord(
                 .map(digits -> Instant.ofEpochSecond(Long.parseLong(digits)));
     }
 
-    /** Returns the time of the run that is more than an hour late. A running one excuses that for a day. */
+    /**
+     * Returns when the next run was due, if that was more than an hour ago. A run in progress
+     * counts as on time for up to a day.
+     */
     public Optional<Instant> missed(Cron schedule, Instant now) {
         return Stream.concat(lastGood.stream(), lastEmpty.stream())
                 .max(Comparator.naturalOrder())
@@ -131,7 +146,10 @@ public record BackupRecord(
                         .orElse(true));
     }
 
-    /** On a simulated host, the records are files. Its timers never elapse, so it does not say when they were installed. */
+    /**
+     * Answers this class's commands on a simulated host, where the records are files. It reports no
+     * installation time: simulated timers never run, so every backup would soon count as missed.
+     */
     static Optional<CommandResult> simulate(Command command, String volume, SortedMap<String, String> files) {
         List<String> records = List.of("good", "empty", "failure");
         for (String timer : List.of(BackupScript.timerOf(volume), BackupScript.drillTimerOf(volume))) {

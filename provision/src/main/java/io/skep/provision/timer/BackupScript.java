@@ -23,7 +23,10 @@ final class BackupScript {
 
     private BackupScript() {}
 
-    /** Returns the name of a volume's timer. No volume has ".backup" in its name, so this is no prefix of another volume's. */
+    /**
+     * Returns the name of a volume's timer. Timers are grouped by prefix, so this name must not be
+     * a prefix of another volume's timer. It never is, because no volume has ".backup" in its name.
+     */
     static String timerOf(String volume) {
         return "volume-" + volume + ".backup";
     }
@@ -117,6 +120,6 @@ final class BackupScript {
                 Cron.parse(schedule, spec.timeZone()),
                 settings + RECORDS + Scripts.load(BackupScript.class, "restic.sh") + code,
                 function + " \"$@\"\n",
-                true);
+                /* queues= */ true);
     }
 }

@@ -86,9 +86,9 @@ public final class BackupType extends TimerType implements Diffing {
      */
     @Override
     boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
-        boolean unkept = context.observed(target.address().as(Kinds.VOLUME)) instanceof Observed.Present volume
+        boolean keeperIsMissing = context.observed(target.address().as(Kinds.VOLUME)) instanceof Observed.Present volume
                 && volume.values().get(BackupSpec.KEEPER) instanceof Value.Text;
-        return unkept || target.stored().isEmpty();
+        return keeperIsMissing || target.stored().isEmpty();
     }
 
     /**
@@ -101,7 +101,7 @@ public final class BackupType extends TimerType implements Diffing {
         return dependency instanceof Change.Replace replace
                         && replace.address().is(Kinds.VOLUME)
                         && replace.after().get("name").equals(Values.text(volume))
-                ? List.of(new Difference(Kinds.VOLUME, Values.text(volume), Values.text(volume + " (replaced)"), false))
+                ? List.of(new Difference(Kinds.VOLUME, Values.text(volume), Values.text(volume + " (replaced)"), /* forcesReplacement= */ false))
                 : List.of();
     }
 
@@ -119,7 +119,10 @@ public final class BackupType extends TimerType implements Diffing {
                 : hostOf(target.address(), target.desired().orElseGet(target::spec));
     }
 
-    /** The credentials are read back, so that they can be compared even with a state's digests. */
+    /**
+     * Reads the timer, and also the credentials from the host's environment file. The state has
+     * only digests of sensitive values, so the host's actual values are needed for a comparison.
+     */
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
@@ -168,7 +171,7 @@ public final class BackupType extends TimerType implements Diffing {
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
         return List.of(
-                new OpenRepository(update.address(), update.after(), false),
+                new OpenRepository(update.address(), update.after(), /* isNew= */ false),
                 configure(update.address(), update.after()));
     }
 

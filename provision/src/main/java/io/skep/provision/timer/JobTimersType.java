@@ -38,8 +38,9 @@ public final class JobTimersType extends TimerType {
             String schedule, @Default(Cron.DEFAULT_ZONE) String timeZone) {}
 
     /**
-     * Adds the resource of every manager in place. It does not wait for the jobs, so that a new manager has its timers before the
-     * next one is replaced.
+     * Adds a {@code job_timers} resource for every manager to {@code resources}. The resource does
+     * not depend on the jobs, so that during a rolling replacement a new manager gets its timers
+     * before the next manager is replaced.
      *
      * @param jobs the {@code schedule} and {@code time_zone} of each job, by name
      */
@@ -66,7 +67,10 @@ public final class JobTimersType extends TimerType {
         return new Heading(125, "Job timers", "sets of job timers");
     }
 
-    /** A simulated host never runs its timers. */
+    /**
+     * Keeps the timers only in a simulated copy, where they never run. A lab copy would really
+     * start the jobs.
+     */
     @Override
     public boolean isCopied(CopyContext copy) {
         if (!copy.simulated()) {
@@ -103,7 +107,7 @@ public final class JobTimersType extends TimerType {
                         JobLabels.RESULT,
                         JobLabels.IDLE,
                         JobLabels.RUNNING);
-        return new TimerScript(GROUP + "-" + job, cron, variables, Scripts.load(JobTimersType.class, "job.sh"), false);
+        return new TimerScript(GROUP + "-" + job, cron, variables, Scripts.load(JobTimersType.class, "job.sh"), /* queues= */ false);
     }
 
     @Override

@@ -17,14 +17,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Proves that a host can open a volume's repository before it gets the credentials, and initializes one that does not exist. The
- * newest good snapshot of this volume becomes the host's last good backup.
+ * Checks that a host can open a volume's backup repository, before the credentials are stored on
+ * the host. Initializes the repository if it does not exist. The volume's newest good snapshot, if
+ * any, is recorded as the host's last good backup.
  *
- * @param isNew whether the state has not had these backups before
+ * @param isNew whether this is the first apply of the volume's backups
  */
 record OpenRepository(Address address, Entries spec, boolean isNew) implements Step.Harmless {
 
-    /** The same for all volumes, because two hosts that initialize one repository at once would corrupt it. */
+    /**
+     * Returns the same target for all volumes, so that these steps run one at a time. Two hosts
+     * that initialize one repository at once would corrupt it.
+     */
     @Override
     public Address target() {
         return Address.of(Kinds.BACKUP, "repositories");

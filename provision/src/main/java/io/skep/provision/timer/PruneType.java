@@ -55,10 +55,13 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
     /** See {@link TimerFile#hasEarlierCode}. */
     private static final String CODE_OF_0_3_0 = "755080b4b36ceaf4ad24078fd29b341e40dda8d09520897cfb4eb831c684fc0e";
 
-    /** The names and IDs of the preloaded images, one on each line. */
+    /**
+     * The file on the host that lists the names and IDs of the preloaded images, one per line.
+     * Pruning keeps those images.
+     */
     private static final String PRELOADED = TimerCommands.stateOf(KIND) + "/preloaded";
 
-    /** What the spec has besides the block's fields, and the engine's {@code preload} and {@code bundle}. */
+    /** Reads the field {@code services}, which {@link #addTo} adds to the spec on a worker. */
     private record Spec(List<String> services) {}
 
     /**
@@ -101,9 +104,16 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
         return List.of(script(PruneSpec.of(spec), READER.read(spec).services()));
     }
 
-    /** @param services the topology's services, which a worker never forgets */
+    /**
+     * Returns the prune script.
+     *
+     * @param services on a worker, the names of the topology's services. A worker cannot list the
+     *     swarm's services, so this tells it whose recent images to keep even when they have no
+     *     container there.
+     */
     static TimerScript script(PruneSpec spec, List<String> services) {
-        // skep prunes the images that it builds, which no registry has.
+        // Always keep the images that skep builds (localhost:0/*). No registry has them, and skep itself
+        // removes the old ones.
         Stream<String> keep = Stream.concat(
                 Stream.of("localhost:0/*"),
                 spec.keep().stream().map(name -> name.replaceFirst("^((index\\.)?docker\\.io/)?(library/)?", "")));
@@ -117,7 +127,7 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
                 Cron.parse(spec.schedule(), spec.timeZone()),
                 variables,
                 Scripts.load(PruneType.class, "prune.sh"),
-                false);
+                /* queues= */ false);
     }
 
     @Override
@@ -178,7 +188,7 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
         return dependencyChange instanceof Change.Update update
                         && update.differences().stream()
                                 .anyMatch(difference -> difference.path().startsWith(EngineSpec.PRELOAD))
-                ? List.of(new Difference(STATUS, OUTDATED, ACTIVE, false))
+                ? List.of(new Difference(STATUS, OUTDATED, ACTIVE, /* forcesReplacement= */ false))
                 : List.of();
     }
 

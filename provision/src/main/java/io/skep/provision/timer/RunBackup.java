@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a manual backup, which pushes out no other snapshot. It goes on if skep stops waiting for it.
+ * Makes a manual backup. Unlike a scheduled backup, it does not apply {@code keep} to other snapshots. It continues on the
+ * host if skep stops waiting for it.
  *
  * @param spec the spec of the backups, without its credentials
  * @param stamp a value unique to this backup; if it were reused, the host would return an earlier backup's result
@@ -53,7 +54,12 @@ public record RunBackup(Address address, Address target, Entries spec, String st
         return backUp(context, "manual");
     }
 
-    /** Runs the script for an occasion that {@code backup.sh} knows. */
+    /**
+     * Runs the backup script.
+     *
+     * @param occasion why the backup is made, as a word that {@code backup.sh} knows, such as
+     *     {@code manual}
+     */
     Entries backUp(ApplyContext context, String occasion) throws RemoteException, InterruptedException {
         BackupSpec backup = BackupSpec.of(spec);
         BackupScript.update(context.connect(target), target, backup);
@@ -87,7 +93,7 @@ public record RunBackup(Address address, Address target, Entries spec, String st
                                             .filter(line ->
                                                     line.startsWith("    ") && failure.contains(" exited with ")))
                             .collect(Collectors.joining("\n")),
-                    false);
+                    /* retryable= */ false);
         }
         return Entries.NONE;
     }

@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A kind of resource that is a group of timers on one host. A subclass turns a spec into scripts. The fields
- * that it reads for that must be known when planning, and must not be sensitive.
+ * A resource type whose resource is a group of timers on one host, such as a volume's backups. A
+ * subclass turns a spec into scripts. The fields that go into a script must be known when planning,
+ * and must not be sensitive.
  */
 public abstract class TimerType extends OnHostType implements Pinning {
 

@@ -87,7 +87,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
                 List.of(authority.get().root().certificate()),
                 CertificateSpec.of(target.spec()).keyType().get().configName(),
                 new TreeSet<>(),
-                true);
+                /* clientAuth= */ true);
         String status = check.status(pem, context.now());
         boolean bundleCurrent = !files.isComplete() || authority.get().matchesBundle(files.caBundle());
         return new Observed.Present(
@@ -115,7 +115,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return List.of(new IssueClientCertificate(create.address(), create.after(), true));
+        return List.of(new IssueClientCertificate(create.address(), create.after(), /* replaceKey= */ true));
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
                         AuthoritySpec.CERTIFICATE,
                         Values.text("of the former authority"),
                         Values.text(CertificateCheck.VALID),
-                        false))
+                        /* forcesReplacement= */ false))
                 : List.of();
     }
 

@@ -53,7 +53,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                 List.of(),
                 context.now(),
                 desired.rotation().get(),
-                "");
+                /* predecessorSerial= */ "");
     }
 
     private static CertificateAuthority update(
@@ -64,10 +64,11 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                     + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
             return existing.rotateTo(
                     createRoot(context, desired),
-                    !overlap.isZero(),
+                    /* keepTrusting= */ !overlap.isZero(),
                     context.now(),
                     desired.rotation().get());
         }
+        // If this machine lacks the key of a user-supplied CA, take the key from the configuration.
         CertificateAuthority current =
                 desired.ca().isPresent() && !existing.root().canSign()
                         ? new CertificateAuthority(

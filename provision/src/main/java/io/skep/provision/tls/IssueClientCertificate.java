@@ -40,7 +40,7 @@ record IssueClientCertificate(
         ClientFiles files = ClientFiles.of(context.dataDirectory(), address.name());
         KeyType type = desired.keyType().get();
         CertificateCheck check =
-                new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), true);
+                new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), /* clientAuth= */ true);
         boolean isValid = check.status(files.certificate(), context.now()).equals(CertificateCheck.VALID);
         if (!files.isComplete() || replaceKey || !isValid) {
             IssuedCertificate issued =

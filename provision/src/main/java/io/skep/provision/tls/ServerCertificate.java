@@ -39,7 +39,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
                         names,
                         spec.peer().is(true))
                 .status(certificate, now);
-        // Plans store the status, which lists the missing names.
+        // The status lists the missing names, and plans store it. Leave them out if they may be sensitive.
         return status.startsWith(CertificateCheck.WITHOUT_NAMES) && OpaqueValues.containsSecret(tls)
                 ? "without a configured name"
                 : status;

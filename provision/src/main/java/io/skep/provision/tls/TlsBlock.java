@@ -203,6 +203,7 @@ public final class TlsBlock implements BlockType {
         }
         SortedMap<String, ?> attributeRanges = block.sourceRanges();
         String key = AuthoritySpec.CA + "." + AuthoritySpec.KEY;
+        // Plain text means that the key is not marked as sensitive.
         if (ca.get(AuthoritySpec.KEY) instanceof Value.Text) {
             block.diagnostics()
                     .error(

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Writes adopted resources as unformatted HCL blocks, with attributes in schema order. Has no side effects.
  *
  * @param declared the resources declared in the topology; a reference to any other resource is written as a quoted name
- * @param names the expression for the name of each object that a provider's resource manages
+ * @param names for an object that a Terraform provider's resource manages, the expression to write instead of its quoted name
  */
 public record HclBlockWriter(Set<Address> declared, Map<Address, String> names) {
 

@@ -79,7 +79,12 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
         return byName;
     }
 
-    /** Returns one block for all instances. What differs between them is looked up by key, and a further instance is a plain worker. */
+    /**
+     * Returns one block for all instances of a repeated host. An attribute that differs between
+     * them becomes a lookup, such as {@code lookup({ a = "manager" }, each.key, "worker")}. An
+     * instance that is added later gets the default: the role {@code worker}, and null for other
+     * attributes.
+     */
     private static AdoptedResource merge(List<AdoptedResource> instances) {
         AdoptedResource first = instances.getFirst();
         TreeMap<String, Value> body = new TreeMap<>();
@@ -106,9 +111,14 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
         return block.address().is(Kinds.NODE) ? "swarm" : block.address().kind();
     }
 
+    /**
+     * Returns the file's text with the blocks added, and removes each host block that it finds from
+     * {@code byName}.
+     */
     private static String editFile(SourceFile file, SortedMap<String, List<AdoptedResource>> byName) {
         List<Block> hosts = new ArrayList<>(
                 HclSyntax.parseHcl(file, new Diagnostics()).body().blocks("host"));
+        // Edit from the end of the file, so that an insertion does not shift the remaining offsets.
         hosts.sort(Comparator.comparingInt((Block block) -> block.range().end().offset())
                 .reversed());
         StringBuilder text = new StringBuilder(file.text());

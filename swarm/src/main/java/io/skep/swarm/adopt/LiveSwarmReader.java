@@ -160,12 +160,17 @@ public final class LiveSwarmReader {
         return objects;
     }
 
+    /**
+     * Adds the adoptable secrets or configs to {@code objects}. Returns the outputs of all of them,
+     * by the name that a service's block uses to refer to them.
+     */
     private Map<String, Entries> readContents(EngineReader engine, ContentKind kind, List<AdoptedResource> objects)
             throws RemoteException, InterruptedException {
         Map<String, Entries> outputsByName = new TreeMap<>();
         Map<Boolean, List<SwarmContent>> byAdoptable = SwarmContent.list(engine, kind).stream()
                 .collect(Collectors.partitioningBy(content -> OwnerLabels.hasNoOwner(content.labels())));
-        // A service finds an object that has no block by its exact name.
+        // An object that already has an owner gets no block, so services refer to it by its Docker name.
+        // Here, checkAdoptable only records why it is skipped.
         for (SwarmContent content : byAdoptable.getOrDefault(false, List.of())) {
             checkAdoptable(kind.keyword(), content.name(), content.labels());
             outputsByName.put(content.name(), content.outputs());

@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words the missing bind sources as one warning, in which sources that the same hosts lack share a heading. */
+/**
+ * Formats the findings of {@link MissingBindSources} as one warning. Sources that are missing on
+ * the same hosts for the same reason share a heading.
+ */
 final class BindReport {
     private static final int MAX_HOSTS = 5;
     private static final int MAX_SERVICES = 3;
@@ -98,7 +101,10 @@ final class BindReport {
                         + String.join("\n", blocks)));
     }
 
-    /** Returns a block that provides a source on all hosts that lack it. Backticks keep it on one line. */
+    /**
+     * Returns an example block for the hint, which declares the source on all hosts that lack it.
+     * The backticks keep the block from being wrapped.
+     */
     private String block(BindPath path) {
         SortedSet<Address> hosts = new TreeSet<>();
         sources.values().stream()
@@ -115,7 +121,10 @@ final class BindReport {
                 + "path = " + show(path) + (isFile ? "  content = \"...\"" : "") + " }`";
     }
 
-    /** Names a block instead of its instances where all of them are meant. */
+    /**
+     * Returns selectors for the hosts. If all instances of a host block are among them, the block
+     * stands for them.
+     */
     private List<String> selectors(SortedSet<Address> hosts) {
         Set<Address> partial = allHosts.stream()
                 .filter(host -> !hosts.contains(host))

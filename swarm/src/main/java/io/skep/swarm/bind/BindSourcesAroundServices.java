@@ -34,6 +34,10 @@ import java.util.stream.Stream;
  */
 public final class BindSourcesAroundServices implements OrderRule {
     private static final int MAX_NAMES = 5;
+    /**
+     * Stands for sources that are not known. The root contains every path, so every setting affects
+     * it.
+     */
     private static final Set<BindPath> ANY_SOURCE = Set.of(BindPath.ROOT);
 
     @Override
@@ -43,6 +47,8 @@ public final class BindSourcesAroundServices implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        // The steps that start tasks, with their new sources, and the steps that end tasks, with
+        // their old ones.
         Map<Node, Set<BindPath>> starts = new LinkedHashMap<>();
         Map<Node, Set<BindPath>> stops = new LinkedHashMap<>();
         for (Address service : context.addresses(Kinds.SERVICE)) {
@@ -57,12 +63,16 @@ public final class BindSourcesAroundServices implements OrderRule {
         List<PathSetting> changed = PathSetting.desired(context).stream()
                 .filter(setting -> !graph.steps(setting.address()).isEmpty())
                 .toList();
+        // Start tasks after the settings that provide their sources.
         for (PathSetting setting : changed) {
             List<Node> users = affected(starts, setting);
             if (!users.isEmpty()) {
                 graph.preferAll(users, graph.steps(setting.address()).getLast());
             }
         }
+        // Remove a setting after the tasks that use its path have ended, unless it is in a new
+        // setting's way. A block whose path changes may have to remove the old path earlier, so
+        // warn about that.
         SortedMap<Address, SortedSet<Address>> usersOfMovedBlocks = new TreeMap<>();
         for (PathSetting setting : PathSetting.removed(context)) {
             List<Node> users = affected(stops, setting);
@@ -106,7 +116,10 @@ public final class BindSourcesAroundServices implements OrderRule {
         return OpaqueValues.containsUnknown(spec.rawMounts()) ? ANY_SOURCE : BindPath.sourcesOf(spec);
     }
 
-    /** After an unfinished rollout, tasks may have mounts that the service no longer lists. */
+    /**
+     * Returns the sources that the service's tasks may mount before the apply. They are unknown
+     * after an unfinished rollout, when tasks may have mounts that the service no longer lists.
+     */
     private static Set<BindPath> formerSources(PlanContext context, Address service) {
         return switch (context.observed(service)) {
             case Observed.Present present -> context.isPending(service) ? ANY_SOURCE : sources(present.values());

@@ -21,7 +21,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Warns about each bind source that a node which may run the task will not have after the plan, or is not known to. */
+/**
+ * Warns during planning if a service's bind source may not exist on a node that can run the
+ * service. That is the case if the source is missing now, if the plan removes it, or if the host or
+ * mount is new and no setting declares the source.
+ */
 public final class MissingBindSources implements PlanCheck {
     private static final SpecReader<EngineFields> ENGINE = SpecReader.of(EngineFields.class);
 
@@ -39,7 +43,7 @@ public final class MissingBindSources implements PlanCheck {
                 .forEach(address -> services.put(
                         address, ServiceSpec.of(context.spec(address).orElse(Entries.NONE))));
         services.values().removeIf(service -> BindPath.sourcesOf(service).isEmpty());
-        // Without a refresh, as in `skep validate`, every host looks new.
+        // Skip the check without a refresh, as in `skep validate`, because every host would look new.
         Optional<BindSurvey> survey = context.survey(BindSurvey.class);
         if (services.isEmpty() || survey.isEmpty()) {
             return List.of();
@@ -75,6 +79,10 @@ public final class MissingBindSources implements PlanCheck {
             BindSurvey survey,
             Map<Address, List<PathSetting>> desired,
             Map<Address, List<PathSetting>> removed) {
+        /**
+         * Returns why the host may lack the source after the plan, or empty if there is no reason
+         * to warn.
+         */
         Optional<BindReport.Gap> gap(Address host, BindPath source) {
             List<PathSetting> settings = desired.getOrDefault(host, List.of());
             List<PathSetting> mounts = settings.stream()
@@ -88,6 +96,8 @@ public final class MissingBindSources implements PlanCheck {
                     source.isStandard(ENGINE.read(context.spec(host.engine()).orElse(Entries.NONE))
                             .dataRoot()
                             .known());
+            // A host that the plan adds is not new if the survey could read it, as with an existing
+            // machine.
             boolean newHost = isNew(host)
                     && !(context.change(host) instanceof Change.Create
                             && survey.missing().containsKey(host));
@@ -95,7 +105,7 @@ public final class MissingBindSources implements PlanCheck {
                 return Optional.of(newHost ? BindReport.Gap.NEW_HOST : BindReport.Gap.NEW_MOUNT)
                         .filter(_ -> !standard);
             } else if (survey.missing().getOrDefault(host, Set.of()).contains(source.text())) {
-                // An engine that is installed or reconfigured brings its paths.
+                // A missing standard path is no problem if the engine changes, because that may create it.
                 return Optional.of(BindReport.Gap.MISSING)
                         .filter(_ -> !standard || context.change(host.engine()) instanceof Change.NoOp);
             }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A setting that puts something at a path on one host, or the home of a {@code user}.
  *
  * @param path empty if it is known only after apply
- * @param shared whether it mounts a file server
+ * @param shared whether it mounts a network share, whose files other hosts can see too
  */
 record PathSetting(Address address, Address host, Optional<BindPath> path, boolean shared) {
     private static final List<String> KINDS =

@@ -21,9 +21,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 
-/** Bounds what builds leave on their builder besides their images, whether they succeed or fail. */
+/**
+ * Limits the cache that builds leave on the engine that runs them. {@link BuildImage} trims it
+ * after every build, successful or not.
+ */
 record BuildCache(ApplyContext context, EngineApi engine) {
-    /** Follows an image's repository in the names of its stages. */
+    /** The suffix that turns an image's repository into the repository of its cached stages. */
     static final String STAGES = "/stages";
 
     private static final long DEFAULT_LIMIT = 5L << 30;
@@ -31,13 +34,16 @@ record BuildCache(ApplyContext context, EngineApi engine) {
     private static final Pattern FROM = Pattern.compile("(?i)Step \\d+/\\d+ : FROM .*");
     private static final Pattern STEP_RESULT = Pattern.compile(" ---> (\\p{XDigit}{12})");
 
-    /** Only warns of a failure, which must not hide how the build ended. */
+    /**
+     * Trims the cache. A failure is only a warning, so that it does not hide the build's own
+     * result.
+     */
     void trim(ImageSpec spec, ImageName image, DockerBuild.Outcome build) throws InterruptedException {
         try {
             if (!build.usedBuildKit()) {
                 keepLatestStages(image, build);
             } else if (spec.builder().host().isPresent()) {
-                // The local cache is the user's.
+                // Prune only a build host. The local engine's cache belongs to the user.
                 pruneTo(spec.cacheLimit().require().orElse(DEFAULT_LIMIT));
             }
         } catch (RemoteException e) {
@@ -46,14 +52,15 @@ record BuildCache(ApplyContext context, EngineApi engine) {
     }
 
     /**
-     * With the containerd store, BuildKit takes the earlier stages for parts of their base image, and leaves them out of
-     * its own limit. There skep chooses the records that were used least recently.
+     * Prunes BuildKit's cache to a size in bytes. With the containerd image store, BuildKit's own
+     * limit does not work: it counts earlier stages as parts of their base image, and leaves them
+     * out. There, skep itself picks the least recently used cache records.
      */
     @RequiresEffect(Effect.RemovesObject.class)
     private void pruneTo(long limit) throws RemoteException, InterruptedException {
         ApiPath prune = ApiPath.to("/build/prune");
         if (!new EngineImages(engine).usesContainerdStore()) {
-            // The parameter has another name since API 1.48.
+            // Send both names: API 1.48 renamed keep-storage to reserved-space.
             engine.post(prune.with("keep-storage", Long.toString(limit)).with("reserved-space", Long.toString(limit)));
             return;
         }
@@ -78,8 +85,10 @@ record BuildCache(ApplyContext context, EngineApi engine) {
     }
 
     /**
-     * The legacy builder leaves each earlier stage, and the last step of a failed build, as an image without a name. They
-     * are the next build's cache, and get names by which that build can remove them.
+     * Tags this build's intermediate stages, and removes those of earlier builds. The legacy
+     * builder leaves each stage but the last, and the last step of a failed build, as an untagged
+     * image. Those images are the next build's cache, and the tags let that build find and remove
+     * them.
      */
     @RequiresEffect(Effect.RemovesObject.class)
     private void keepLatestStages(ImageName image, DockerBuild.Outcome build)
@@ -104,6 +113,6 @@ record BuildCache(ApplyContext context, EngineApi engine) {
                     ApiPath.to("/images", id, "tag").with("repo", repository).with("tag", id));
             kept.add(new ImageName(repository + ":" + id));
         }
-        new ImagePruner(context, engine).prune(repository, new ImagePruner.Retained(kept, true));
+        new ImagePruner(context, engine).prune(repository, new ImagePruner.Retained(kept, /* isComplete= */ true));
     }
 }

@@ -74,6 +74,8 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
     }
 
     private Entries build(ApplyContext context) throws IOException, RemoteException, InterruptedException {
+        // Resolving reveals all secrets. Mark the arguments as sensitive again if any of them was,
+        // because the image's name must then use a salted digest of them.
         Entries revealed = context.resolve(spec);
         Value args = ImageSpec.of(context.resolveDeferred(spec)).rawArgs();
         ImageSpec image = ImageSpec.of(
@@ -90,6 +92,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                     NextStep.manual(
                             "If skep itself writes there, such as a saved plan, list that file in .dockerignore."));
         }
+        // Derive the image's name and the outputs from the inputs.
         List<PreloadArchive> archives = image.archives(context.directory());
         String preloadDigest = ImageSpec.digestOf(archives);
         ImageName name = image.name(
@@ -113,6 +116,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 .with(ImageSchema.PLATFORM, Values.text(requested.toString()));
         ImageOutputs built = ImageOutputs.of(outputs);
 
+        // Build only if no engine has an image of that name.
         ImageSearch search = ImageSearch.run(context, name, built);
         if (search.source().isEmpty()) {
             EngineApi engine = image.builder().api(context);
@@ -127,6 +131,8 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
             }
             search = ImageSearch.run(context, name, built);
         }
+        // If builds have moved from this machine to another builder, remove the copies that are
+        // left here.
         if (before.name().isPresent()
                 && before.builder().equals(EngineLocation.LOCAL)
                 && !image.builder().equals(before.builder())) {

@@ -19,12 +19,15 @@ import java.util.TreeSet;
 
 /** The {@code image "name" { context = "./app" }} block. */
 public final class ImageBlock implements BlockType {
-    /** Linux allows an environment variable 128 KiB. */
+    /** A build secret is passed in an environment variable, which Linux limits to 128 KiB. */
     private static final int MAX_SECRET_SIZE = 100_000;
 
     private static final SpecReader<BuildInputs> INPUTS = SpecReader.of(BuildInputs.class, ImageSchema.BLOCK);
 
-    /** What a plan reads to name an image, so that it must be known. */
+    /**
+     * The attributes that a plan needs to compute the image's name, and that must therefore be
+     * known.
+     */
     record BuildInputs(String context, String dockerfile, List<String> preload, Optional<String> platform) {}
 
     @Override
@@ -86,6 +89,7 @@ public final class ImageBlock implements BlockType {
             if (!id.matches("[\\w.-]+")) {
                 secretError(block, "an ID may have only letters, digits, dots, hyphens and underscores.");
             } else if (value instanceof Value.Text) {
+                // Plain text means that the value is not marked as sensitive.
                 secretError(
                         block,
                         "\"" + id + "\" would appear in plain text in every plan and state. "

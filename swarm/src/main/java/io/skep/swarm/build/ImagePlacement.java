@@ -76,6 +76,12 @@ public final class ImagePlacement {
         }
     }
 
+    /**
+     * Adds an image to a node's {@code node_images} resource.
+     *
+     * @param services the services that use the image and may run on the node; empty if no service
+     *     uses the image
+     */
     private void place(Resource image, Address node, List<Resource> services) {
         Address address = node.as(NodeImagesType.KIND);
         Resource holder = resources.getOrDefault(
@@ -129,7 +135,9 @@ public final class ImagePlacement {
     }
 
     private boolean excludes(Constraint constraint, Address node) {
-        // If no node is declared to match, the label or the host name comes from outside the topology.
+        // An == constraint excludes the node only if some declared node is certain to match it. If
+        // none is, the label or host name must come from outside the topology, so any node may have
+        // it.
         return !constraint.mayMatch(document(node))
                 && (!constraint.mustEqual()
                         || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));

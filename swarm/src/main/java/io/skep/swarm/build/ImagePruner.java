@@ -39,7 +39,7 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         image.previous().ifPresent(names::add);
         Managers.SearchResult search = Managers.find(context);
         if (!(search instanceof Managers.SearchResult.Reached reached)) {
-            return new Retained(names, search instanceof Managers.SearchResult.NoSwarm);
+            return new Retained(names, /* isComplete= */ search instanceof Managers.SearchResult.NoSwarm);
         }
         try {
             for (SwarmService service : SwarmService.list(reached.engine())) {
@@ -48,10 +48,10 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
                         .filter(name -> name.repository().equals(current.repository()))
                         .forEach(names::add);
             }
-            return new Retained(names, true);
+            return new Retained(names, /* isComplete= */ true);
         } catch (RemoteException e) {
             context.progress("warning: old images are kept, because the services cannot be listed: " + ErrorText.of(e));
-            return new Retained(names, false);
+            return new Retained(names, /* isComplete= */ false);
         }
     }
 
@@ -94,7 +94,10 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         }
     }
 
-    /** The containerd store only untags an image that the container of an ended task refers to, so its ID is removed too. */
+    /**
+     * Removes an image by name, and then by ID if it remains without a tag. With the containerd
+     * store, removing the name only untags an image that an ended task's container still refers to.
+     */
     @RequiresEffect(Effect.RemovesObject.class)
     private void remove(ImageName name) throws RemoteException, InterruptedException {
         Optional<ImageName> id = ImageView.find(engine, name).map(ImageView::id);
@@ -115,7 +118,10 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         }
     }
 
-    /** Only warns of a failure, because a cluster can be managed from a machine that has no engine. */
+    /**
+     * Removes a repository's builds from the local engine. A failure is only a warning, because the
+     * machine that runs skep may have no engine.
+     */
     static void removeLocalCopies(ApplyContext context, String repository) throws InterruptedException {
         try {
             new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeRepository(repository);

@@ -137,8 +137,11 @@ record ImageSpec(
     }
 
     /**
-     * Returns the image's name, or empty while an input is unknown. Sensitive arguments enter through a salted digest,
-     * so that the name does not help to guess them. Of build secrets, only the IDs enter. Changing what is hashed rebuilds every user's images.
+     * Returns the image's name, whose tag is a hash of the build's inputs. Empty while an input is
+     * unknown. Do not change what is hashed: every user's images would be rebuilt.
+     *
+     * <p>Sensitive arguments are hashed through a salted digest, so that the name does not help to
+     * guess them. Of the build secrets, only the IDs are hashed.
      *
      * @param revision how often the user has forced a rebuild
      */

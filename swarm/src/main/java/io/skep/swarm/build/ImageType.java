@@ -204,7 +204,10 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         }
     }
 
-    /** Refuses a build that the local engine is certain to refuse. A host that builds gets its plugin from the same apply. */
+    /**
+     * Returns an error if the image must be built on this machine and needs BuildKit, but BuildKit
+     * is missing. A build host is not checked, because the apply installs the plugin there.
+     */
     private static Optional<Diagnostic> missingBuildKit(
             ReadContext context, ImageSpec spec, ImageOutputs built, String subject)
             throws IOException, RemoteException, InterruptedException {
@@ -227,7 +230,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .withHint(DockerBuild.howToGetBuildKit(spec.builder())));
     }
 
-    /** Only warns, because a hook may create the file. An {@code archive} that the image depends on is trusted to. */
+    /**
+     * Warns about each {@code preload} file that does not exist. It is not an error, because a hook
+     * may create the file. If the image depends on an {@code archive} block, that block is assumed
+     * to create the files.
+     */
     private static List<Diagnostic> missingArchives(ReadContext context, Resource image, String subject) {
         if (image.dependencies().stream().anyMatch(dependency -> dependency.is(Kinds.ARCHIVE))) {
             return List.of();
@@ -266,7 +273,10 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 : Optional.empty();
     }
 
-    /** The image does not depend on a secret's value, so a token that differs in each run is no change. */
+    /**
+     * Drops the changes to a build secret's value, so that a token that differs in each run causes
+     * no rebuild. Adding or removing a secret still counts.
+     */
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         return differences.stream()
@@ -312,12 +322,15 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
                 .filter(ImageSpec.of(desired).preload().known()::contains)
                 .map(file ->
-                        new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
+                        new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), /* forcesReplacement= */ false))
                 .stream()
                 .toList();
     }
 
-    /** A build precedes the upgrade of its builder. Otherwise drained nodes would wait for each other's upgrades. */
+    /**
+     * A build does not wait for an update of its build host or that host's engine. Drains wait for
+     * the build, so waiting could leave nodes waiting for each other's upgrades.
+     */
     @Override
     public boolean waitsFor(Change dependencyChange) {
         return !(dependencyChange instanceof Change.Update
@@ -429,7 +442,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             BuildContext files = spec.files(context.directory());
             String digest =
                     ImageSpec.shorten(files.digest(context.dataDirectory().resolve("build-digests")));
-            // The legacy builder ignored such a feature, so an image that it built is built again.
+            // A context that needs BuildKit gets a distinct digest. The plain digest stays only if the context
+            // is unchanged and the existing image did not come from the legacy builder, which ignored
+            // BuildKit's features.
             if (files.buildKitFeature(ImageSpec.keys(spec.rawArgs())).isPresent()
                     && (!digest.equals(built.contextDigest()) || hasLegacyBuild(context, built))) {
                 digest = ImageSpec.withBuildKit(digest);
@@ -449,7 +464,10 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                             .withHint("Unless the build reads it, list it in .dockerignore."));
         }
 
-        /** An engine that cannot be asked proves nothing. The next plan asks it again. */
+        /**
+         * Returns whether an engine reports that the legacy builder built the image. An unreachable
+         * engine is skipped, and the next plan queries it again.
+         */
         private static boolean hasLegacyBuild(ReadContext context, ImageOutputs built) throws InterruptedException {
             for (EngineLocation location : ImageSearch.locations(context, built)) {
                 try {

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stands for a setting on a simulated host, which accepts it and keeps it as it was applied.
+ * Stands in for a setting on a simulated host, which cannot run the kind's real actions. The host
+ * only keeps a record that the setting was applied, and the given files.
  *
- * @param files what other simulated commands can see of it, by path. A directory's path ends with a slash.
+ * @param files the files that the setting creates for other simulated commands to see, as content
+ *     by path. A directory's path ends with a slash.
  */
 public record AssumedSetting(Setting real, Map<String, String> files) implements Setting {
 

@@ -32,17 +32,25 @@ public record ClaimedFile(String record, String path) {
     /** Marks a file whose content the block ignores, so that other programs may write to it. */
     private static final String SHARED = "shared";
 
-    /** Marks a path that was a package's already when skep found no file there. */
+    /**
+     * Marks a path that already belonged to a package when skep claimed it, although no file was
+     * there.
+     */
     private static final String PACKAGED = "packaged";
 
-    /** Returns the claim of a file, a link or a download. They share the record, so a path passes between them as it is. */
+    /**
+     * Returns the claim that file, link and download blocks have on a path. All three use the same
+     * record, so one block can take over the path from another without restoring it first.
+     */
     public static ClaimedFile at(String path) {
         return new ClaimedFile("file/" + SettingScript.digest(path), path);
     }
 
     /**
-     * Asks for the content if the plan may show it, and otherwise for the fingerprint. Ignored content is another program's and may
-     * be secret. So may the content of a removed block, which no longer says whether it ignored the content.
+     * Asks for the file's content if the plan may show it, and otherwise only for its fingerprint.
+     *
+     * <p>Ignored content is not read, because another program wrote it and it may be secret. Nor is
+     * the content of a removed block, because that block may have ignored it.
      */
     public void query(SettingScript script, SettingIntent intent, Optional<byte[]> content) {
         if (intent.ignores(CONTENT) || intent.phase() == Phase.PLAN_OF_REMOVAL || intent.phase() == Phase.APPLY) {
@@ -71,7 +79,9 @@ public record ClaimedFile(String record, String path) {
         return change.facts().first("place", path).orElse(path);
     }
 
-    /** A download's checksum stands for its content. */
+    /**
+     * Returns whether the block ignores the content. A download does so by ignoring {@code sha256}.
+     */
     private static boolean isIgnored(SettingChange change) {
         return change.ignores(CONTENT) || change.ignores("sha256");
     }
@@ -81,7 +91,8 @@ public record ClaimedFile(String record, String path) {
         UndoRecord notes = seen.facts().record(record);
         if (seen.intent().phase() == Phase.PLAN_OF_REMOVAL
                 && HostFile.fingerprintOf(seen.facts().file(path)).equals(notes.text(WRITTEN))) {
-            // It is what skep wrote, and the source of a secret may be gone.
+            // The file is still what skep wrote, so keep the stored content. Comparing it could fail,
+            // because sensitive content may come from a source that no longer exists.
             return;
         } else if (!seen.intent().ignores(CONTENT)) {
             seen.setContent(
@@ -95,7 +106,11 @@ public record ClaimedFile(String record, String path) {
         return change.record(record).has(CLAIMED);
     }
 
-    /** Takes over the claim of another kind's record on the same path. Returns whether it had one. */
+    /**
+     * Takes over the notes on this path from the record {@code from}, as when a file block replaces
+     * a unit block. Returns whether it did: nothing moves if that record has no claim, if this
+     * record has one already, or if another topology owns that record.
+     */
     public boolean inherit(SettingChange change, String from) {
         UndoRecord other = change.record(from);
         if (!other.has(CLAIMED) || isClaimed(change) || !change.checkAlone(other)) {
@@ -106,7 +121,10 @@ public record ClaimedFile(String record, String path) {
         return true;
     }
 
-    /** Like {@link #inherit}, from a record that holds nothing else. */
+    /**
+     * Calls {@link #inherit}, and then deletes the record {@code from}, which must hold nothing
+     * else.
+     */
     public void absorb(SettingChange change, String from) {
         if (inherit(change, from)) {
             change.record(from).disown(change.intent().owner());
@@ -114,7 +132,11 @@ public record ClaimedFile(String record, String path) {
         }
     }
 
-    /** Returns false, and refuses the change, if there is something at the path that a file cannot replace. */
+    /**
+     * Takes over the path, and saves the earlier file on the first claim. Returns false, and
+     * refuses the change, if the path holds something that a file cannot replace, such as a
+     * directory.
+     */
     public boolean claim(SettingChange change) {
         Optional<HostFile> file = change.facts().file(path);
         if (isNeitherFileNorLink(file)) {
@@ -135,6 +157,7 @@ public record ClaimedFile(String record, String path) {
             change.facts().first("packaged", path).ifPresent(_ -> notes.put(PACKAGED));
             notes.put(CLAIMED);
         } else if (hasWritten(notes) && !notes.has(WRITTEN)) {
+            // Release 0.3.0 wrote the file but no fingerprint. An empty note keeps the fact that skep wrote it.
             notes.put(WRITTEN);
         }
         if (isIgnored(change)) {
@@ -145,13 +168,19 @@ public record ClaimedFile(String record, String path) {
         return true;
     }
 
-    /** Notes what is to be at the path. Returns true if the host has something else, so that the caller must put it there. */
+    /**
+     * Notes the fingerprint that the path should have. Returns true if the host has another, in
+     * which case the caller must change the file.
+     */
     public boolean noteAndCompare(SettingChange change, String fingerprint) {
         change.record(record).put(WRITTEN, fingerprint);
         return !HostFile.fingerprintOf(change.facts().file(path)).equals(fingerprint);
     }
 
-    /** Returns whether the content changes. Ignored content is written only where there is no file. */
+    /**
+     * Claims the path, and gives it the content, owner and mode. Returns whether the content
+     * changes. If the block ignores the content, it is written only when there is no file.
+     */
     public boolean write(SettingChange change, byte[] content, FileOwner given, int defaultMode, String validate) {
         if (!claim(change)) {
             return false;
@@ -164,13 +193,13 @@ public record ClaimedFile(String record, String path) {
         } else if (file.filter(HostFile::isLink).isPresent() && !owner.equals(FileOwner.UNCHANGED)) {
             change.refuse(path + " is a link, so name the file that it points to");
         } else {
-            // In place, because another program may be writing to it.
+            // Set the owner and mode without replacing the file, which another program may be writing to.
             owner.set(change, path, defaultMode);
         }
         return false;
     }
 
-    /** Returns whether the host changes. */
+    /** Claims the path, and makes it a symbolic link. Returns whether the host changes. */
     public boolean link(SettingChange change, String target) {
         if (!claim(change) || !noteAndCompare(change, HostFile.linkTo(target))) {
             return false;
@@ -207,7 +236,14 @@ public record ClaimedFile(String record, String path) {
         return new ClaimedFile(record, claimedPlace).releaseHere(change, storedContent, !claimedPlace.equals(path));
     }
 
-    /** Returns whether a linked directory now leads the path to another file than the one that skep claimed. */
+    /**
+     * Returns whether the path now leads to another file than the one that skep claimed. For
+     * example, skep claimed {@code /opt/current/app.conf} while {@code current} was a link to
+     * {@code v1}, and the link now points to {@code v2}. The file in {@code v1} is then the
+     * <em>former place</em>.
+     *
+     * <p>It does not count if the directory was only renamed, so that skep's file came along.
+     */
     private boolean hasMoved(SettingChange change) {
         UndoRecord notes = change.record(record);
         Optional<String> formerPlace = notes.formerPlace(place(change));
@@ -251,6 +287,7 @@ public record ClaimedFile(String record, String path) {
         return mayBeNewlyPackaged ? change.facts().first("packaged", path) : Optional.empty();
     }
 
+    /** Returns why releasing the path must leave it as it is, or empty if skep may restore it. */
     private Optional<String> reasonToStay(SettingChange change, boolean isFormerPlace) {
         if (packagesVersion(change).filter(String::isEmpty).isPresent()) {
             return Optional.of("it has become a package's");
@@ -301,7 +338,10 @@ public record ClaimedFile(String record, String path) {
         }
     }
 
-    /** The earlier owner and mode return only with the earlier content, because they may expose any other. */
+    /**
+     * Gives a file that stays its earlier owner and mode, but only if it still has its earlier
+     * content. The earlier mode could expose newer content.
+     */
     private void restoreOwner(SettingChange change, HostFile file) {
         change.facts()
                 .file(UndoRecord.STORE + record + "/" + EARLIER)
@@ -333,8 +373,10 @@ public record ClaimedFile(String record, String path) {
     }
 
     /**
-     * Returns whether the file is unedited, for a record without a fingerprint. A refresh may have copied edited content into the
-     * state, so the file must also be as old as the claim.
+     * Returns whether the file is still the first version that skep wrote. This serves records of
+     * release 0.3.0, which have no fingerprint. Matching the state's content is not enough, because
+     * a refresh may have copied an edit into the state. So the file must also be unmodified since
+     * the claim.
      */
     private boolean isFirstVersion(SettingChange change, HostFile file, Optional<byte[]> storedContent) {
         return storedContent.map(HostFile::fingerprintOf).equals(Optional.of(file.fingerprint()))

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The owner, group and mode that a block gives a file or directory. What is empty stays as it is. */
+/**
+ * The owner, group and mode that a block gives a file or directory. An empty component leaves that
+ * attribute as it is on the host.
+ */
 public record FileOwner(Optional<String> owner, Optional<String> group, Optional<String> mode) {
 
     public static final FileOwner UNCHANGED = new FileOwner(Optional.empty(), Optional.empty(), Optional.empty());
@@ -32,7 +35,7 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
                 optional("mode", TEXT, "Octal permissions. Default: unchanged, or " + defaultMode + "."));
     }
 
-    /** Splits an owner that is written as for {@code chown}. */
+    /** Splits {@code owner = "USER:GROUP"} into the fields {@code owner} and {@code group}. */
     public static Entries normalize(Entries spec) {
         if (spec.get("owner") instanceof Value.Text(String text)
                 && text.matches("[^:]+:[^:]+")
@@ -73,7 +76,10 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
         script.run("say_parent", path);
     }
 
-    /** Checks what {@link #query} has asked for. */
+    /**
+     * Reports a missing owner or group, and refuses a path whose parent is not a directory. Needs
+     * the facts from {@link #query}.
+     */
     public void check(SettingChange change, String path) {
         HostAccounts accounts = new HostAccounts(change.facts());
         named(owner).filter(name -> accounts.user(name).isEmpty()).forEach(name -> change.missing("user " + name));
@@ -97,7 +103,10 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
                 text -> text.matches(MODE) && Integer.parseInt(text, 8) == file.mode());
     }
 
-    /** Leaves out what is ignored, which applies only to a new file. */
+    /**
+     * Leaves out the attributes that {@code ignore_changes} names. If the file does not exist yet,
+     * all attributes apply.
+     */
     public FileOwner withoutIgnored(SettingChange change, Optional<HostFile> file) {
         Predicate<String> applies = field -> file.isEmpty() || !change.ignores(field);
         return new FileOwner(
@@ -111,6 +120,7 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
                 .isPresent();
     }
 
+    /** Returns whether the file already has each attribute that is given. */
     public boolean describes(HostFile file) {
         return (owner.isEmpty() || isOwnerOf(file))
                 && group.stream().allMatch(name -> name.equals(file.group()) || name.equals(String.valueOf(file.gid())))
@@ -125,13 +135,16 @@ public record FileOwner(Optional<String> owner, Optional<String> group, Optional
                 octal(bits().or(() -> file.map(HostFile::mode)).orElse(defaultMode)));
     }
 
-    /** Changes a file or directory in place, or one that an earlier action creates. */
+    /**
+     * Sets the owner, group and mode of a file or directory in place. The path must exist, or an
+     * earlier action must create it.
+     */
     public void set(SettingChange change, String path, int defaultMode) {
         Optional<HostFile> file = change.facts().file(path);
         if (file.filter(this::describes).isEmpty()) {
             change.guard().touches(path);
             if (file.isEmpty()) {
-                // A new directory takes its group and setgid bit from its parent.
+                // Set only what is given, so that a new directory keeps the group and setgid bit of its parent.
                 change.run("set_owner", path, owner, group, bits().map(FileOwner::octal));
             } else {
                 change.run("set_owner", path, complete(file, defaultMode));

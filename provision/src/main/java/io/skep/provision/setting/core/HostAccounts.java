@@ -10,7 +10,11 @@ import java.util.stream.Stream;
 /** The users and groups that a host has reported. */
 public record HostAccounts(SettingFacts facts) {
 
-    /** The host's list of the accounts that skep removed, as {@code NAME:UID:GID}. Their files may still exist anywhere. */
+    /**
+     * The host's list of the accounts that skep removed, as {@code NAME:UID:GID}. Their files may
+     * still exist, so a new account must not reuse those IDs. The fact of this name also has a line
+     * {@code PATH:UID:GID} for each entry of {@code /home}.
+     */
     private static final String RETIRED = "retired";
 
     public record User(String name, long uid, long gid, String home, String shell) {}
@@ -18,9 +22,10 @@ public record HostAccounts(SettingFacts facts) {
     public record Group(String name, long gid, List<String> members) {}
 
     /**
-     * The IDs of an account that may be gone.
+     * IDs that may still own files: those of an account that skep removed, or of a directory in
+     * {@code /home}.
      *
-     * @param name the account's name, or the path of a home
+     * @param name the account's name, or the directory's path
      */
     public record Former(String name, long uid, long gid) {
 
@@ -68,7 +73,10 @@ public record HostAccounts(SettingFacts facts) {
         return groups().filter(group -> group.gid() == gid).findFirst();
     }
 
-    /** Returns the accounts other than one that have a group, as their primary one or otherwise. */
+    /**
+     * Returns the users that have a group as a primary or supplementary group, apart from {@code
+     * except}.
+     */
     public List<String> usersOf(Group group, String except) {
         return Stream.concat(
                         users().filter(user -> user.gid() == group.gid()).map(User::name), group.members().stream())
@@ -93,7 +101,8 @@ public record HostAccounts(SettingFacts facts) {
     private long nextOrdinaryUid() {
         long least = limit("UID_MIN", 1000);
         long most = limit("UID_MAX", 60_000);
-        // A home may be that of a directory service's user, whose range a local account must not continue.
+        // Do not count on from the UID of a home. It may belong to a user of a directory service
+        // such as LDAP, and a local account must stay out of that service's range.
         Stream<Long> retired = former().filter(ids -> !ids.isHome()).map(Former::uid);
         return Stream.concat(users().map(User::uid), retired)
                 .filter(id -> id >= least && id < most)

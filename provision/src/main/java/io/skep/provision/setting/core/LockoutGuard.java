@@ -11,8 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a change concerns access to its host. Such a change is on trial until skep has logged in again, and SSH takes on
- * its new configuration during that trial. Guarding every change would trip a host's limit on new connections.
+ * Decides whether a change could lock skep out of its host. A setting reports here the paths, units
+ * and accounts that it changes.
+ *
+ * <p>A risky change goes on <em>trial</em>: the host reverts it unless skep can log in again. If
+ * SSH's own configuration changes, SSH is reloaded or restarted during the trial. Other changes get
+ * no trial, because a new login for each would trip a host's limit on new connections.
  */
 public final class LockoutGuard {
 
@@ -41,7 +45,10 @@ public final class LockoutGuard {
             "wicked.service",
             "connman.service");
 
-    /** Units of which one must start at boot, if one did before the change. */
+    /**
+     * Alternative units for one service. If any of them started at boot before the change, one
+     * still must afterward.
+     */
     private record Family(String subject, List<String> units) {}
 
     private static final List<Family> FAMILIES = List.of(
@@ -53,13 +60,17 @@ public final class LockoutGuard {
     /** The login user's home, and the files that sshd's configuration names. A path is cut off before a token such as {@code %h}. */
     private final List<String> loginPaths;
 
+    /** The paths that {@link #exempt} has named. */
     private final Set<String> harmless = new HashSet<>();
     private boolean onTrial;
+    /** Whether the host must verify that SSH and the network still start at boot. */
     private boolean checksBoot;
+    /** Whether the host must validate sshd's configuration. */
     private boolean checksSshd;
     /** How SSH takes on the change: "reload", "restart", or empty if the change does not concern it. */
     private String sshVerb = "";
 
+    /** The last changed path that matches {@link #BOOT_PATH}. A trial cannot test such a file. */
     private Optional<String> readAtBoot = Optional.empty();
 
     LockoutGuard(SettingFacts facts, String login) {
@@ -82,7 +93,7 @@ public final class LockoutGuard {
         return FAMILIES.stream()
                 .filter(family -> family.units().contains(unit))
                 .flatMap(family -> family.units().stream())
-                // Where both names exist, one is an alias.
+                // ssh.service and sshd.service are aliases of one unit, so neither can replace the other.
                 .filter(other -> !other.replace("sshd", "ssh").equals(unit.replace("sshd", "ssh")))
                 .toList();
     }
@@ -95,7 +106,10 @@ public final class LockoutGuard {
         onTrial |= name.equals(login);
     }
 
-    /** Exempts a path of which the kind knows that it cannot affect skep's own login. */
+    /**
+     * Excludes a path from {@link #touches}, because the caller knows that it cannot affect skep's
+     * login.
+     */
     public void exempt(String path) {
         harmless.add(path);
     }

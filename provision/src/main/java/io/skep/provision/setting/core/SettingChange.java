@@ -47,6 +47,7 @@ public final class SettingChange {
     private final SequencedSet<String> missing = new LinkedHashSet<>();
     private final SequencedSet<String> wanted = new LinkedHashSet<>();
     private final SequencedSet<Diagnostic> warnings = new LinkedHashSet<>();
+    /** What a removal does, in words for the plan. */
     private final SequencedSet<String> effects = new LinkedHashSet<>();
     private boolean losesContent;
 
@@ -152,7 +153,11 @@ public final class SettingChange {
                         + UndoRecord.forgetCommand(lineage));
     }
 
-    /** Warns of each other topology that owns the record of a related setting. Returns true if there is none. */
+    /**
+     * Returns whether no other topology owns a record, and warns about each one that does. The
+     * record is that of a related setting, such as the file block for a file that a line block
+     * edits.
+     */
     public boolean checkAlone(UndoRecord record) {
         SortedMap<String, String> others = record.others(intent.owner(), false);
         others.forEach((lineage, other) -> warnOfOwner(other + " manages the same thing in another way.", lineage));
@@ -191,18 +196,26 @@ public final class SettingChange {
         return record(setting.record(setting.claims().getFirst()));
     }
 
-    /** Adds a call of a shell function that changes the host, and notes how to undo that. */
+    /**
+     * Adds a call of a shell function that changes the host. The function itself notes how to undo
+     * its work.
+     */
     public void run(String function, Object... arguments) {
         changesHost = true;
         actions.run(function, arguments);
     }
 
-    /** Deletes a temporary file however the change ends. */
+    /** Deletes a temporary file when the change ends, whether it succeeds or fails. */
     public void tidy(String path) {
         actions.run("tidy", "rm", "-f", path);
     }
 
-    /** Replaces a file atomically. What {@code owner} leaves open stays as it is, or is root's with the default mode. */
+    /**
+     * Replaces a file atomically. An attribute that {@code owner} does not give stays as it is. For
+     * a new file, the defaults are root and {@code defaultMode}.
+     *
+     * @param validate a shell command that must accept the new content first; empty for no check
+     */
     public void write(String path, byte[] content, FileOwner owner, int defaultMode, String validate) {
         makeParents(path, owner);
         run("stage_content", path, Base64.getEncoder().encodeToString(content));
@@ -222,7 +235,10 @@ public final class SettingChange {
         }
     }
 
-    /** Missing parents belong to root, except below a directory of the same owner, such as a home. */
+    /**
+     * Creates a path's missing parent directories. They belong to {@code owner} if the nearest
+     * existing directory does, as in a user's home, and otherwise to root.
+     */
     public void makeParents(String path, FileOwner owner) {
         Optional<String> ids = facts.first("parent", path)
                 .flatMap(parent -> facts.file(parent + "/."))
@@ -245,21 +261,27 @@ public final class SettingChange {
         refusals.add(reason);
     }
 
-    /** Names what must exist by the time of the step, as a noun and a name. A simulated host has everything. */
+    /**
+     * Reports that the host lacks a thing that the step needs, such as {@code user ann}. Another
+     * block may still provide it before the step runs. A simulated host lacks nothing.
+     */
     public void missing(String thing) {
         if (!facts.isSimulated()) {
             missing.add(thing);
         }
     }
 
-    /** Names what should exist, although the step succeeds without it. */
+    /** Like {@link #missing}, for a thing without which the step still succeeds. */
     public void wants(String thing) {
         if (!facts.isSimulated()) {
             wanted.add(thing);
         }
     }
 
-    /** Warns of the units that systemd stops or restarts along with one, and returns them. */
+    /**
+     * Warns about a unit's followers, and returns them. A follower is another unit that systemd
+     * stops or restarts along with this one.
+     */
     public List<String> interrupts(String unit, String verb) {
         List<String> followers = facts.all("follower", unit);
         followers.forEach(guard::controls);
@@ -284,7 +306,10 @@ public final class SettingChange {
         }
     }
 
-    /** The detail is a clause, which the plan puts after the block and its hosts. */
+    /**
+     * Adds a warning. Write the detail as a clause, because the plan puts the block and its hosts
+     * before it.
+     */
     public void warn(WarningType type, String detail, String hint) {
         warn(type.of(detail).withHint(hint));
     }

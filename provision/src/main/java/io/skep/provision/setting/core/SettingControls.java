@@ -22,7 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The fields that all kinds share, which say where and how a change is made. */
+/**
+ * The fields that all kinds share, which say where and how a change is made.
+ *
+ * @param host the address of the resource's one host, once the block has been expanded
+ * @param hosts the block's host selectors, before it is expanded
+ */
 public record SettingControls(
         String host,
         Optional<List<String>> hosts,
@@ -34,7 +39,10 @@ public record SettingControls(
 
     public static final String HOSTS = "hosts";
 
-    /** Changing one of these changes no host. */
+    /**
+     * The fields that only say how to make a change, so editing one of them changes nothing on a
+     * host.
+     */
     public static final Set<String> NAMES = Set.of(Kinds.HOST, "before_engine", "batch", "reload", "restart", "reboot");
 
     public static final Attribute BATCH =

@@ -23,12 +23,15 @@ public record SettingFacts(int status, Map<String, List<String>> values, List<St
      * The state of a unit.
      *
      * @param boots whether it starts at boot
-     * @param fixed whether it cannot be enabled
+     * @param fixed whether it cannot be enabled or disabled
      * @param brief whether it ends by design, as a oneshot service does
      */
     public record Unit(boolean loaded, boolean active, boolean boots, boolean masked, boolean fixed, boolean brief) {}
 
-    /** Returns the facts of each call that ended. */
+    /**
+     * Splits a script's output into the facts of each setting. Output after the last end marker is
+     * incomplete, and is dropped.
+     */
     public static List<SettingFacts> parse(String stdout) {
         List<SettingFacts> all = new ArrayList<>();
         List<String> lines = new ArrayList<>();
@@ -100,7 +103,13 @@ public record SettingFacts(int status, Map<String, List<String>> values, List<St
     public Unit unit(String name) {
         Optional<String> state = first("unit", name);
         if (state.isEmpty()) {
-            return new Unit(false, false, false, false, false, false);
+            return new Unit(
+                    /* loaded= */ false,
+                    /* active= */ false,
+                    /* boots= */ false,
+                    /* masked= */ false,
+                    /* fixed= */ false,
+                    /* brief= */ false);
         }
         List<Boolean> flags =
                 Stream.of(state.get().split(" ", -1)).map(Boolean::valueOf).toList();

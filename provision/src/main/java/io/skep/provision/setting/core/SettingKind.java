@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * A kind of host setting: its block, and how a plan treats it.
  *
  * @param schema the kind's own fields
- * @param reader gives a spec its class
+ * @param reader turns a spec into a {@link Setting}
  * @param normalizer gives one spelling to values that mean the same
  * @param controls the fields that say how to make a change, so that changing one changes no host
  * @param quiet the differences that restart nothing, because they concern only the next boot or a package manager's marks
@@ -35,11 +35,17 @@ public record SettingKind(
     public enum Trait {
         /** Has the field {@code in_effect}, for a deviation that no other field shows. */
         REPORTS_EFFECT,
-        /** A change can take minutes. Its actions are then in an argument list, so they must hold no secret. */
+        /**
+         * A change can take minutes, so it runs detached from the SSH session. Its actions are then
+         * visible in the host's process list, so they must hold no secret.
+         */
         DETACHED,
         /** Comes after the host's engine, unless the block sets {@code before_engine}. */
         AFTER_ENGINE,
-        /** Would reach beyond a lab host, which shares this machine's kernel and network. */
+        /**
+         * Is left out of a rehearsal. A lab host shares this machine's kernel and network, so the
+         * setting would affect this machine too.
+         */
         NOT_REHEARSED,
         /** Has several claims, and can drop one in an update. */
         SEVERAL,
@@ -47,9 +53,12 @@ public record SettingKind(
         OVERLAPS,
         /** Its name defaults to the key or label. */
         NAMED,
-        /** May install anything that another setting misses. */
+        /**
+         * May install anything, so a plan cannot be sure that a thing which another setting needs
+         * stays missing.
+         */
         PROVIDES_ANYTHING,
-        /** Has only those of {@link SettingControls} that its own schema lists. */
+        /** Does not get the shared fields of {@link SettingControls}. Its own schema lists the ones that it supports. */
         OWN_CONTROLS
     }
 
@@ -62,13 +71,19 @@ public record SettingKind(
     public static final Type SET = new Type.ListOf(TEXT, false);
     public static final Type WORDS = new Type.ListOf(TEXT, true);
 
-    /** Turns a block into its opposite, which is another setting with a record of its own. */
+    /**
+     * The field that makes a block demand that its subject does not exist. That is a different
+     * setting with its own undo record, so changing the field forces a replacement.
+     */
     public static final Attribute ABSENT = Attribute.optional(
                     "absent", FLAG, "Whether it must not exist. Default: false.")
             .replacing()
             .neededToPlan();
 
-    /** Returns a kind whose record has a component for each field that it reads. */
+    /**
+     * Returns a kind whose specs are read into the Java record {@code type}, one field per
+     * component.
+     */
     public static <T extends Record & Setting> SettingKind of(
             String keyword, String plural, Class<T> type, Schema schema, Trait... traits) {
         return new SettingKind(
@@ -82,7 +97,9 @@ public record SettingKind(
                 Set.of());
     }
 
-    /** Adds the field {@code absent}, with which another class takes over. */
+    /**
+     * Adds the field {@code absent}. A spec in which it is true is read into {@code type} instead.
+     */
     public <T extends Record & Setting> SettingKind orAbsent(Class<T> type) {
         SpecReader<T> absent = SpecReader.of(type);
         return new SettingKind(
@@ -132,7 +149,10 @@ public record SettingKind(
                 : schema.withAttributes(SettingControls.fields(!has(Trait.AFTER_ENGINE)));
     }
 
-    /** Reads a spec, in which the class also finds its block's address as {@code block}. */
+    /**
+     * Reads a spec into a setting. The block's address is passed along as the extra field {@code
+     * block}.
+     */
     public Setting read(Address address, Entries spec) {
         return reader.apply(spec.with("block", Values.text(address.block().toString())));
     }

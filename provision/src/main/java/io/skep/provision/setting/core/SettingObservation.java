@@ -23,12 +23,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The values of one setting as a host has them. A field that is not set keeps its stored value. One that the host spells
- * differently, such as a mode, keeps the stored or configured spelling while that still describes the host.
+ * Collects the values of one setting as a host has them. {@link Setting#observe} fills it in during
+ * a refresh, and the plan compares the result with the desired spec.
+ *
+ * <p>A field that is not set keeps its stored value. If the host only spells a value differently,
+ * such as a mode, the field keeps the stored or configured spelling.
  */
 public final class SettingObservation {
 
-    /** The difference of a setting whose host is right already, but whose record lacks what the block has come to name. */
+    /**
+     * The name of a difference that only updates the undo record. For example, a block gains a
+     * package that the host already has. Nothing needs installing, but the record must come to list
+     * it.
+     */
     public static final String RECORDED = "recorded";
 
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
@@ -56,7 +63,7 @@ public final class SettingObservation {
         this.values = new Entries(known);
     }
 
-    /** Also finds a secret that is an input of a value that is not known yet. */
+    /** Returns whether a value holds a secret, or is unknown and will be computed from one. */
     public static boolean isSensitive(Value value) {
         return FutureSecrets.isOrWillBeSecret(value);
     }
@@ -86,7 +93,10 @@ public final class SettingObservation {
         return intent;
     }
 
-    /** Returns the stored form of the setting and then the desired form, as far as each exists and has the same subject. */
+    /**
+     * Returns the setting's <em>forms</em>: the stored one and then the desired one, as far as each
+     * exists. The desired form is left out if it has another subject, such as a new path.
+     */
     public <T extends Setting> List<T> settings(Class<T> type) {
         List<T> forms = queried.stream()
                 .flatMap(spec -> form(Optional.of(spec), type).stream())
@@ -138,7 +148,10 @@ public final class SettingObservation {
         set(field, observed, _ -> false);
     }
 
-    /** Sets a list of which the host may have items even if no spec has the field, as after the block was renamed. */
+    /**
+     * Sets a list field. If the host has items although neither spec has the field, as after a
+     * block was renamed, the plan shows their removal as a separate difference.
+     */
     public void setItems(String field, List<String> observed, Predicate<Entries> describesHost) {
         set(field, Values.texts(observed), describesHost);
         if (!observed.isEmpty() && specs().noneMatch(spec -> spec.entries().containsKey(field))) {
@@ -169,12 +182,17 @@ public final class SettingObservation {
         }
     }
 
-    /** Shows that something will become true. */
+    /**
+     * Adds the difference {@code name: false -> true} to the plan, which makes it update the
+     * setting.
+     */
     public void willBe(String name) {
         change(name, Values.bool(false), Values.bool(true));
     }
 
-    /** Shows what must be absent, if it is there. */
+    /**
+     * For a block with {@code absent = true}: shows what the host has in spite of it, if anything.
+     */
     public void setFound(Optional<Value> found) {
         setInEffect(found.isEmpty());
         found.ifPresent(value -> change("found", value, Value.NOTHING));
@@ -185,7 +203,9 @@ public final class SettingObservation {
         warnings.add(type.of(detail).withHint(hint));
     }
 
-    /** Sets both fields of a file's content. That of a foreign file is not shown. */
+    /**
+     * Sets {@code content} and {@code content_base64}. See {@link #content} for {@code isForeign}.
+     */
     void setContent(Optional<HostFile> file, boolean isForeign) {
         for (String field : List.of(CONTENT, CONTENT_BASE64)) {
             set(
@@ -214,7 +234,10 @@ public final class SettingObservation {
                 .orElse("(no file)"));
     }
 
-    /** A host does not send content that skep has already, so only its fingerprint is among the facts. */
+    /**
+     * Returns the stored or desired content that has this fingerprint. A host sends only the
+     * fingerprint of content that skep already has.
+     */
     private Optional<byte[]> contentInSpecs(String fingerprint) {
         return specs().flatMap(
                         spec -> Stream.concat(bytes(spec, CONTENT).stream(), bytes(spec, CONTENT_BASE64).stream()))
@@ -242,7 +265,11 @@ public final class SettingObservation {
         return content instanceof Value.Text && mayBeSecret ? new Value.Secret(content, OBSERVED) : content;
     }
 
-    /** Release 0.3.0 copied ignored content into the state, so only what the topology has is safe to show. */
+    /**
+     * Marks stored content as sensitive unless the topology has the same text. Release 0.3.0 copied
+     * ignored content from the host into the state, and that content may be another program's
+     * secret.
+     */
     public void hideStoredContent() {
         for (String field : List.of(CONTENT, CONTENT_BASE64)) {
             if (values.get(field) instanceof Value.Text content

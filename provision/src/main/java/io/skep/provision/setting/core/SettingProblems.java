@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The mistakes in a setting that need no host to see. Values that are not known yet are checked when they are. No sentence quotes a
- * field that may be sensitive.
+ * Collects the mistakes in a setting that can be found without a host. An unknown value is checked
+ * later, once it is known. No message quotes a field that may be sensitive.
  */
 public final class SettingProblems {
 
@@ -85,7 +85,12 @@ public final class SettingProblems {
         return OpaqueValues.containsUnknown(values.get(field));
     }
 
-    /** Refuses fields that have no meaning beside another, which {@code other} spells as in {@code absent = true}. */
+    /**
+     * Reports an error for each of the fields that is set, because it has no meaning together with
+     * {@code other}.
+     *
+     * @param other the conflicting field as the message shows it, such as {@code absent = true}
+     */
     public void exclude(String other, String... fields) {
         for (String field : fields) {
             require(
@@ -107,6 +112,7 @@ public final class SettingProblems {
         }
     }
 
+    /** Like {@link #require}, but reports a warning. */
     public void advise(String field, boolean holds, String problem) {
         if (!holds) {
             warnings.putIfAbsent(field, problem);

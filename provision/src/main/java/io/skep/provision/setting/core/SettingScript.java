@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Calls of shell functions for one setting, which read facts or make changes. May hold secrets. */
+/**
+ * A list of shell function calls for one setting, which read facts or make changes. The static
+ * methods turn such lists into commands for a host. The arguments may hold secrets.
+ */
 public final class SettingScript {
 
     /** The shell's name, by which a process list and a simulated host recognize the scripts. */
@@ -36,7 +39,12 @@ public final class SettingScript {
 
     private final List<List<String>> calls = new ArrayList<>();
 
-    /** What a host is asked about one setting. Equal queries get one answer. */
+    /**
+     * What a host is asked about one setting. Equal queries get one answer.
+     *
+     * @param functions the source of the kind's own shell functions
+     * @param calls each call as a function's name followed by its arguments
+     */
     public record Query(String functions, List<List<String>> calls, Duration extraTime) {
 
         /** Asks about the stored and the desired form of a setting at once. Facts are keyed by path or name, so they do not mix. */
@@ -100,7 +108,10 @@ public final class SettingScript {
         return calls;
     }
 
-    /** Returns the name under which a host remembers a path or a name. Part of the records' format. */
+    /**
+     * Returns the short digest that stands for a path or name in a host's undo records. Changing it
+     * would orphan existing records.
+     */
     public static String digest(String text) {
         return Sha256.hex(text).substring(0, 16);
     }
@@ -114,7 +125,10 @@ public final class SettingScript {
         return SCRIPTS.computeIfAbsent(owner.getPackageName() + "/" + name, _ -> Scripts.load(owner, name));
     }
 
-    /** Returns one command that answers all queries. They are in its input, which no process list shows. */
+    /**
+     * Returns one command that answers all queries. They go through standard input, so no process
+     * list shows them.
+     */
     public static Command read(List<Query> queries) {
         StringBuilder text = new StringBuilder(core("facts"));
         queries.stream().map(Query::functions).distinct().forEach(text::append);
@@ -123,7 +137,10 @@ public final class SettingScript {
                 .withTimeout(queries.stream().map(Query::extraTime).reduce(USUAL_TIMEOUT, Duration::plus));
     }
 
-    /** Returns a command that first waits for any change that a killed run has left running, or on trial. */
+    /**
+     * Returns a command that answers a query once the host has finished with any change that a
+     * killed run left running or on trial.
+     */
     public static Command settleAndRead(Query query) {
         String text = core("facts") + core("transaction") + query.functions() + CALLS_START + "settle\nset -e\n"
                 + format(query.calls()) + CALLS_END;
@@ -145,7 +162,10 @@ public final class SettingScript {
                         .withTimeout(USUAL_TIMEOUT.plus(setting.extraTime()));
     }
 
-    /** The braces make the shell read everything before it runs anything, in case the input is cut short. */
+    /**
+     * Passes a script on standard input. Its braces make the shell read all of it first, so a
+     * truncated script runs nothing.
+     */
     private static Command withInput(Command shell, String text) {
         return shell.withInput(("{\n" + text + "} < /dev/null\n").getBytes(UTF_8));
     }
@@ -154,7 +174,7 @@ public final class SettingScript {
         return load(SettingScript.class, name + ".sh");
     }
 
-    /** Each value reaches the shell only in quotes. */
+    /** Renders one call per line, with every word quoted so that the shell interprets none. */
     private static String format(List<List<String>> calls) {
         return calls.stream()
                 .map(call -> call.stream()
@@ -163,7 +183,10 @@ public final class SettingScript {
                 .collect(Collectors.joining());
     }
 
-    /** Returns the calls in one of this class's commands, for a simulated host: a list for each setting, of each call's words. */
+    /**
+     * Extracts the calls from one of this class's commands, for a simulated host. The result has
+     * one list per setting, each of those one list per call, and each call is a list of words.
+     */
     public static List<List<List<String>>> parse(Command command) {
         String script = command.input()
                 .map(bytes -> new String(bytes, UTF_8))

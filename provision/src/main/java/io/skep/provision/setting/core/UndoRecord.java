@@ -31,7 +31,12 @@ public final class UndoRecord {
     private static final String PLACE = "place";
     private static final String OWNER = "owner.";
 
-    /** Stands for the topology that wrote a record of format 1, once another has joined it. */
+    /**
+     * The placeholder lineage of an unnamed owner. Suppose that topology A wrote a record of format
+     * 1, which names no owner, and topology B later claims the same thing. B then lists both itself
+     * and {@code unknown}, so that removing B's block does not undo A's setting. When A next
+     * applies the setting, it replaces {@code unknown} with its own lineage.
+     */
     private static final String UNKNOWN = "unknown";
 
     private final String name;
@@ -108,7 +113,10 @@ public final class UndoRecord {
         }
     }
 
-    /** Has a shell function write a note, from what skep does not have. */
+    /**
+     * Has a shell function write a note on the host, for data that skep has not read, such as an
+     * earlier file. This instance then knows that the note exists, but not its lines.
+     */
     public void putOnHost(String note, String function, Object... arguments) {
         open();
         notes.put(note, List.of());
@@ -185,9 +193,10 @@ public final class UndoRecord {
     }
 
     /**
-     * Describes the other topologies that manage the thing, by lineage.
+     * Describes the other topologies that own the claim, by lineage.
      *
-     * @param arriving whether the thing is new to this topology, so that it cannot be the unknown one
+     * @param arriving whether the claim is new to this topology, which therefore cannot be the
+     *     {@link #UNKNOWN} owner
      */
     SortedMap<String, String> others(Ownership topology, boolean arriving) {
         SortedMap<String, String> others = new TreeMap<>(owners);
@@ -201,7 +210,10 @@ public final class UndoRecord {
         return others;
     }
 
-    /** A topology that has had the claim all along, but is not listed, is the one that wrote the record of format 1. */
+    /**
+     * Returns whether this topology is the {@link #UNKNOWN} owner: it has had the claim all along,
+     * but is not listed.
+     */
     private boolean isUnknownOwner(Ownership topology, boolean arriving) {
         return !arriving && !isOwnedBy(topology);
     }

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Packages that must not be installed. One has a record only if skep uninstalled it. */
+/**
+ * A {@code package} block with {@code absent = true}. A package gets an undo record only if skep
+ * uninstalled it, and removing the block installs those packages again.
+ */
 record AbsentPackages(List<String> names) implements Setting {
 
     private static final String ABSENT = "=absent";
@@ -102,7 +105,8 @@ record AbsentPackages(List<String> names) implements Setting {
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
         List<String> installed = reportedAs(facts, "installed", names);
-        // skep's own hold is no obstacle, because this plan must also remove the block that set it.
+        // Refuse a held package, unless skep set the hold. The block that set it conflicts with this one,
+        // so the same plan must be removing that block.
         reportedAs(facts, "held", installed).stream()
                 .filter(name ->
                         !change.record(record(name + PackageSetting.HOLD)).exists())
@@ -135,8 +139,10 @@ record AbsentPackages(List<String> names) implements Setting {
     }
 
     /**
-     * Puts an uninstallation on trial. A trial does not notice a package that only a boot needs, because a running host keeps its
-     * addresses and its kernel. Such a package gets a refusal or a warning.
+     * Protects against a lockout when packages are uninstalled. The change goes on trial, but a
+     * trial cannot detect the loss of a package that only a boot needs: a running host keeps its
+     * addresses and its kernel. So this method refuses to remove the last unit that starts the
+     * network, and warns about other such packages.
      */
     static void guardAccess(SettingChange change, List<String> installed) {
         if (!installed.isEmpty()) {

@@ -14,7 +14,11 @@ import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 import java.util.Optional;
 
-/** An account that must not exist. Its record keeps the account's entries and memberships. Its home and its group stay. */
+/**
+ * A {@code user} block with {@code absent = true}. skep deletes the account, but not its home or
+ * its group. The undo record keeps the account's entries and memberships, so that removing the
+ * block restores it.
+ */
 record AbsentUser(Optional<String> name) implements Setting {
 
     /** The note with the UID, which exists once the account is saved. */
@@ -22,7 +26,11 @@ record AbsentUser(Optional<String> name) implements Setting {
 
     private static final String GROUPS = "groups";
 
-    /** After a crash, tells an account that is half restored from one that others have created again. */
+    /**
+     * Marks an account that skep has begun to restore. After a crash, this distinguishes a
+     * half-restored account, which skep finishes, from one that an administrator has created again,
+     * which skep leaves alone.
+     */
     private static final String RETURNING = "returning";
 
     private String user() {

@@ -85,7 +85,10 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         return others.stream().anyMatch(other -> body(other).equals(body(line)));
     }
 
-    /** Returns whether a line gives one of the keys other options. sshd uses any line that admits a key, so that defeats a restriction. */
+    /**
+     * Returns whether a line has one of the given keys, but with other options. Such a line must
+     * go: sshd accepts any line that admits a key, so it would defeat a restriction.
+     */
     private static boolean isRival(String line, List<String> keys) {
         List<String> same =
                 keys.stream().filter(key -> body(key).equals(body(line))).toList();
@@ -96,10 +99,15 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         return lines(text.lines());
     }
 
-    /** Returns the lines that concern a block. In an account that skep created, all do. */
+    /**
+     * Returns the file's lines that concern a block: those that it lists or listed, those that give
+     * a listed key other options, and those with a key that it has dropped. If skep created the
+     * account, all lines concern the block.
+     */
     List<String> observe(List<String> stored, List<String> desired, boolean created) {
         if (isLinked && desired.isEmpty()) {
-            // They may still be at the link's end, of which the plan of their removal must warn.
+            // skep does not follow the link, so the stored keys may still be there. Report them as present,
+            // so that the plan tries to remove them and warns that it cannot.
             return lines(stored);
         }
         Predicate<String> isNamed = line -> stored.contains(line) || desired.contains(line);
@@ -122,12 +130,20 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         return file.uid() == uid || file.uid() == 0;
     }
 
-    /** Returns the lines that this topology last gave the account, which go when its block no longer has them. */
+    /**
+     * Returns the lines that this topology's block listed at its last apply. A line that the block
+     * drops is revoked.
+     */
     static List<String> named(UndoRecord record, SettingIntent intent) {
         return record.ownLines(NAMED, intent);
     }
 
-    /** Does nothing for a block that has never listed keys. */
+    /**
+     * Gives the account the listed keys, and revokes the keys that the block has dropped. Leaves
+     * the file alone if the block has never listed keys.
+     *
+     * @param created whether skep created the account, in which case all unlisted keys are removed
+     */
     void set(SettingChange change, Optional<List<String>> listed, long uid, long gid, boolean created) {
         UndoRecord record = change.record();
         List<String> keys = listed.orElse(List.of());
@@ -188,17 +204,19 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         FileOwner own = FileOwner.of(uid, gid, 0600);
         if (text.file().isEmpty()) {
             change.record().put(CREATED_FILE);
-            // This does not expect the file to be missing still, because a new home may get one from /etc/skel first.
-            change.write(text.path(), HostText.join(lines), own, 0600, "");
+            // Overwrite instead of editing. An edit expects the file to be as it was read, that is, missing,
+            // but creating the home may have copied one from /etc/skel by now.
+            change.write(text.path(), HostText.join(lines), own, 0600, /* validate= */ "");
         } else {
-            text.write(change, lines, hasTrustedOwner(text.file().get(), uid) ? FileOwner.UNCHANGED : own, "");
+            text.write(change, lines, hasTrustedOwner(text.file().get(), uid) ? FileOwner.UNCHANGED : own, /* validate= */ "");
         }
     }
 
     /**
-     * Returns the file's lines without the unwanted ones. A successor with the same key takes an unwanted line's place.
+     * Returns the file's lines without the unwanted ones. A successor with the same key takes an
+     * unwanted line's place.
      *
-     * @param successors a mutable list, in which only the lines remain that have found no place
+     * @param successors the lines to add; this method removes each one that it has placed
      */
     private List<String> edit(List<String> unwanted, List<String> successors) {
         List<String> lines = new ArrayList<>();
@@ -217,7 +235,7 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         return lines;
     }
 
-    /** Returns whether taking away what skep added leaves a key. */
+    /** Returns whether the account would still have a key after {@link #restore}. */
     boolean hasOthers(UndoRecord record) {
         return !record.lines(REPLACED).isEmpty() || !record.lines(ADDED).containsAll(present());
     }
@@ -241,7 +259,7 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         if (lines.isEmpty() && record.has(CREATED_FILE) && text.isEditable()) {
             change.delete(text.path());
         } else {
-            text.write(change, lines, FileOwner.UNCHANGED, "");
+            text.write(change, lines, FileOwner.UNCHANGED, /* validate= */ "");
         }
     }
 }

@@ -115,6 +115,7 @@ record DirectorySetting(Optional<String> path, Optional<String> owner, Optional<
         if (change.facts().has("created", directory) || change.record().has("directories")) {
             change.describeRemoval("it is deleted only if it is empty");
             change.guard().touches(directory);
+            // closeWithDirectories deletes the directory, but does not count as a change of the host.
             change.run("note_change");
         } else {
             change.describeRemoval("it stays, with its earlier owner and mode");

@@ -131,7 +131,7 @@ public record FileSetting(
                 "\"validate\" needs %s in place of the new file's path, as in [\"visudo\", \"-cf\", \"%s\"].");
     }
 
-    /** Checks what holds for a unit's content too. */
+    /** Checks the size, line ends and byte order mark of a file's or a unit's content. */
     static void checkContent(SettingProblems problems, String path, Optional<byte[]> bytes) {
         problems.require(
                 CONTENT,
@@ -139,7 +139,8 @@ public record FileSetting(
                 "The content is larger than 4 MiB, and the state would hold it for each host. Use a download block.");
         String start = bytes.map(content -> new String(content, 0, Math.min(content.length, 4096), UTF_8))
                 .orElse("");
-        // The kernel reads a script's first line literally, and so do cron and sudo their files.
+        // A carriage return or byte order mark breaks a script's #! line, and the files of cron and
+        // sudo.
         boolean isStrict = start.matches("(?s)\uFEFF?#!.*") || path.matches("/etc/(cron|sudoers).*");
         problems.advise(
                 CONTENT,
@@ -182,7 +183,9 @@ public record FileSetting(
         return ClaimedFile.at(claim).record();
     }
 
-    /** The record of the unit whose file this is. */
+    /**
+     * If the path is a unit's file, returns the record that a {@code unit} block would keep for it.
+     */
     private Optional<String> unitRecord() {
         return path.flatMap(UnitSetting::unitAt).map(UnitSetting::recordOf);
     }
@@ -221,12 +224,15 @@ public record FileSetting(
         return found.isPresent();
     }
 
-    /** A replacement compares the file at the old path, but it also overwrites whatever is at the new one. */
+    /**
+     * Shows the content that this setting overwrites at its path. When a block's path changes, the
+     * plan otherwise compares only the file at the old path.
+     */
     private void showWhatItOverwrites(SettingObservation seen) {
         Optional<HostFile> there = path.flatMap(seen.facts()::file);
         if (there.isPresent() && !bytes().map(HostFile::fingerprintOf).equals(there.map(HostFile::fingerprint))) {
             String field = seen.configured(CONTENT) instanceof Value.Nothing ? CONTENT_BASE64 : CONTENT;
-            seen.change(CONTENT_AT_NEW_PATH, seen.hide(seen.content(there, field, false)), seen.configured(field));
+            seen.change(CONTENT_AT_NEW_PATH, seen.hide(seen.content(there, field, /* isForeign= */ false)), seen.configured(field));
         }
     }
 

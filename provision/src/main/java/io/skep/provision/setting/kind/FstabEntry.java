@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * The lines of {@code /etc/fstab} for one mount point or swap file. A record has the note {@code fstab} with those that were there
  * before skep's, and {@code entry} with skep's own.
  *
- * @param indexes the lines whose field is the path
+ * @param indexes the indexes of the lines that are about the mount point or swap file
  */
 record FstabEntry(HostText text, List<Integer> indexes) {
 
@@ -31,7 +31,9 @@ record FstabEntry(HostText text, List<Integer> indexes) {
 
     /** Finds the lines that have the path in the field of that index. */
     static FstabEntry of(SettingFacts facts, int field, String path, String record) {
-        // A record of format 1 has not saved a line whose path ends with a slash, so that line stays the host's.
+        // "/data/" normally matches "/data". Release 0.3.0 (record format 1) did not match such a
+        // line, and so did not save it. With such a record, leave the line alone, because skep
+        // could not restore it.
         UnaryOperator<String> normalize =
                 facts.record(record).isFormatOne() ? UnaryOperator.identity() : DirectorySetting::withoutTrailingSlash;
         HostText text = HostText.of(facts, PATH);
@@ -63,6 +65,7 @@ record FstabEntry(HostText text, List<Integer> indexes) {
         return index < fields.length ? fields[index] : "";
     }
 
+    /** Returns whether another setting, such as a file block, manages all of {@code /etc/fstab}. */
     static boolean isManagedWhole(Setting other) {
         return other.holds().contains("path " + PATH);
     }
@@ -96,7 +99,11 @@ record FstabEntry(HostText text, List<Integer> indexes) {
         }
     }
 
-    /** Returns the entry with {@code #} for each field that the host's line has already. Such a field may hold a password. */
+    /**
+     * Returns the entry with {@code #} in place of each field that is unchanged. The host fills
+     * those in from its own line, so that a password in that line never appears in a command's
+     * arguments.
+     */
     private String changedFields(String entry) {
         String present = lines().getLast();
         return IntStream.range(0, entry.strip().split("\\s+", -1).length)

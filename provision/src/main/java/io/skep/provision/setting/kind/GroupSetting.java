@@ -119,8 +119,8 @@ record GroupSetting(Optional<String> name, Optional<Long> gid, boolean system) i
                 change.describeRemoval("the group stays, because the engine's socket needs it");
             } else {
                 change.describeRemoval("the group is deleted, unless it still has members");
-                if (accounts.usersOf(group, "").isEmpty()) {
-                    accounts.retire(change, group.name(), 0, group.gid());
+                if (accounts.usersOf(group, /* except= */ "").isEmpty()) {
+                    accounts.retire(change, group.name(), /* uid= */ 0, group.gid());
                     change.run("delete_group", group.name());
                 }
             }

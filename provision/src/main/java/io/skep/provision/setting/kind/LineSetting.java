@@ -85,10 +85,18 @@ record LineSetting(
     private static final String WRITTEN = "written";
     private static final String REPLACED = "replaced";
 
-    /** Marks a line that does not stand in the place of one that it replaced, as after others have deleted it. */
+    /**
+     * Marks a line that skep inserted because no line matched, for example after someone deleted
+     * skep's line. It is not where a replaced line was, so a removal must not put a replaced line
+     * in its position.
+     */
     private static final String INSERTED = "inserted";
 
-    /** The pattern identifies the line, so that another content is an update. */
+    /**
+     * Strips a final line break from the content, and defaults {@code match} to a pattern for
+     * exactly that line. The pattern is the setting's identity: with an explicit {@code match}, new
+     * content is an update and not a replacement.
+     */
     private static Entries withMatch(Entries spec) {
         Entries single = spec.get(CONTENT) instanceof Value.Text(String text)
                 ? spec.with(CONTENT, Values.text(text.replaceFirst("\r?\n\\z", "")))
@@ -98,7 +106,11 @@ record LineSetting(
                 : single;
     }
 
-    /** The pattern is valid even if the content is not one line, so that only the content is refused. */
+    /**
+     * Returns a pattern for exactly this line. Line breaks are escaped, so that multi-line content
+     * causes one error about {@code content}, and none about a {@code match} that the user did not
+     * write.
+     */
     private static String patternOf(String line) {
         return "^"
                 + Pattern.quote(line).replace("\n", "\\n").replace("\r", "\\r").replace("\0", "\\x00") + "$";
@@ -173,7 +185,7 @@ record LineSetting(
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        // That record says whether the file is sensitive.
+        // Also read the record of any file block on this path, which says whether the file is sensitive.
         script.run("say_text", path).record(ClaimedFile.at(path.orElseThrow()).record());
         script.run("say_former", record(subject().orElseThrow()), "say_content");
         sshdKeyword().ifPresent(keyword -> script.run("say_sshd_setting", keyword));
@@ -209,7 +221,10 @@ record LineSetting(
         return ends.isEmpty() ? rest : new Section(text, start, ends.getFirst());
     }
 
-    /** Returns the keyword of a line in sshd's main file, unless sshd adds up the lines that have it. */
+    /**
+     * If the line belongs in {@code sshd_config}, returns its keyword. Empty for a keyword such as
+     * {@code Port}, whose lines add up instead of overriding each other.
+     */
     private Optional<String> sshdKeyword() {
         return content.filter(_ -> !absent && after.isEmpty() && path.equals(Optional.of("/etc/ssh/sshd_config")))
                 .map(line -> line.strip().split("[\\s=]", 2)[0])
@@ -218,7 +233,10 @@ record LineSetting(
                                 "(?i)(?!(Port|ListenAddress|AcceptEnv|Subsystem|Include|Match|Host(Key|Certificate)|(Allow|Deny)(Users|Groups))$)[a-z0-9]+"));
     }
 
-    /** sshd takes the first value, and its main file usually begins by including the others. */
+    /**
+     * Warns if a file in {@code sshd_config.d} overrides the line. sshd uses the first value that
+     * it reads, and its main file usually includes those files at the top.
+     */
     private void warnOfOverride(SettingObservation seen, HostText text) {
         List<Integer> includes = text.find(line -> line.matches("(?i)\\s*Include\\s.*sshd_config\\.d/.*"));
         List<Integer> own = selected(text, seen.facts().record(record(subject().orElseThrow())));
@@ -264,7 +282,8 @@ record LineSetting(
                     .or(() -> lines)
                     .ifPresent(there -> seen.setHidden(CONTENT, there));
         }
-        // A replacement compares the old pattern, but it also takes what the new one matches.
+        // If the pattern changes, also show the lines that the new pattern will overwrite. The plan
+        // otherwise compares only the lines of the old pattern.
         next.filter(other -> !other.subject().equals(subject()))
                 .flatMap(other -> other.found(seen.facts()))
                 .ifPresent(
@@ -277,6 +296,8 @@ record LineSetting(
     public void apply(SettingChange change) {
         HostText text = HostText.of(change.facts(), path.orElseThrow());
         UndoRecord record = change.record();
+        // If a link now leads the path to another file, first undo the edit in the file that it led
+        // to.
         if (record.formerPlace(text.path()).flatMap(change.facts()::file).isPresent()) {
             change.warn(
                     SettingWarnings.SETTING_PATH_MOVED,
@@ -293,6 +314,8 @@ record LineSetting(
         } else if (text.file().isEmpty() && !absent) {
             change.missing("file " + text.path());
         }
+        // Save the original lines once. A block with absent = true that found none saves the first
+        // to appear.
         if (!record.has(REPLACED) || (absent && record.lines(REPLACED).isEmpty())) {
             record.put(
                     REPLACED,
@@ -320,7 +343,10 @@ record LineSetting(
         text.write(change, lines, FileOwner.UNCHANGED, FileSetting.validation(validate));
     }
 
-    /** A new line ends its section, if that has an end, and otherwise follows the last match of {@code after}. */
+    /**
+     * Returns the index at which to insert the line. With {@code after} alone, that is below the
+     * last line that matches {@code after}. Otherwise it is the end of the section.
+     */
     private int place(SettingChange change, HostText text) {
         List<Integer> anchors = after.map(pattern -> text.find(finder(pattern))).orElse(List.of());
         if (anchors.isEmpty()) {
@@ -338,14 +364,15 @@ record LineSetting(
     public void remove(SettingChange change) {
         UndoRecord record = change.record();
         HostText now = HostText.of(change.facts(), path.orElseThrow());
-        // A file that is no longer at its former place has moved with its lines.
+        // If a link now leads elsewhere, edit the file that skep changed. If that file is gone, assume
+        // that it has moved to where the link leads now.
         HostText text = record.formerPlace(now.path())
                 .map(former -> HostText.of(change.facts(), former))
                 .filter(former -> former.file().isPresent())
                 .orElse(now);
         List<TakenLine> taken = new ArrayList<>(
                 record.lines(REPLACED).stream().map(TakenLine::parse).toList());
-        // Another block may have taken its section's first line away.
+        // Search the whole file if no line matches "after" any more. Another block may have removed it.
         Section section =
                 after.filter(pattern -> text.find(finder(pattern)).isEmpty()).isPresent()
                         ? new Section(text, 0, text.raw().size())

@@ -131,9 +131,11 @@ record MountDisk(SettingFacts facts, String device) {
     }
 
     /**
-     * Refuses a disk that cannot be mounted as the type. Returns whether it is blank and must be formatted.
+     * Refuses a disk that cannot be mounted as the type. Returns whether it is blank and must be
+     * formatted.
      *
-     * @param obstacle why a blank disk may not be formatted
+     * @param obstacle why a blank disk must not be formatted, as the rest of a sentence that starts
+     *     with the device; empty if it may be
      */
     boolean check(SettingChange change, String type, Optional<String> obstacle) {
         String found = probe("TYPE").orElse("") + probe("PTTYPE").orElse("");

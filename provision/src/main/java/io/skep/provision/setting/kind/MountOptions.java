@@ -15,7 +15,11 @@ import java.util.stream.Stream;
 /** Compares lists of mount options, as a block, fstab and the kernel write them. */
 final class MountOptions {
 
-    /** What systemd makes of {@code bg}. Otherwise it gives up on a server after 90 seconds, and the engine stays down. */
+    /**
+     * The options that make a boot keep waiting for an NFS server, which are systemd's translation
+     * of {@code bg}. Without them, systemd gives up after 90 seconds, and the engine, which waits
+     * for the mount, stays down.
+     */
     static final String PATIENCE = ",x-systemd.mount-timeout=infinity,retry=10000";
 
     private static final Map<String, String> OPPOSITES = Map.ofEntries(
@@ -41,7 +45,10 @@ final class MountOptions {
                 || List.of(optionsOf(mounted).split(",", -1)).containsAll(List.of(options.split(",", -1)));
     }
 
-    /** Returns whether a line of {@code /proc/mounts} lacks a flag with which the options restrict it. An automount has none yet. */
+    /**
+     * Returns whether the options ask for a restriction, such as {@code noexec}, that a line of
+     * {@code /proc/mounts} lacks. An automount that is not mounted yet has no flags to compare.
+     */
     static boolean lacksRestriction(String mounted, String options) {
         List<String> wanted = List.of(options.split(",", -1));
         return !typeOf(mounted).equals("autofs")
@@ -50,7 +57,10 @@ final class MountOptions {
                         .anyMatch(flag -> !isMountedWith(mounted, flag));
     }
 
-    /** The kernel makes a damaged file system read-only, so a remount is no repair. */
+    /**
+     * Warns if a mount is read-only although its options do not say so. skep does not remount it,
+     * because the kernel may have made it read-only after disk errors.
+     */
     static void warnIfReadOnly(SettingObservation seen, String point, String options) {
         if (!isBind(options)
                 && !options.matches("(.*,)?ro(,.*)?")
@@ -70,8 +80,11 @@ final class MountOptions {
     }
 
     /**
-     * Returns the options that take a bind mount from some options to others. Since util-linux 2.39, its remount leaves each flag
-     * that is not named. Without {@code bind}, the options would reach the whole file system that the mount shows a part of.
+     * Returns the remount options that change a bind mount from {@code before} to {@code after}.
+     *
+     * <p>Since util-linux 2.39, a remount keeps each flag that it does not name, so a dropped
+     * {@code ro} needs an explicit {@code rw}. The result includes {@code bind}, or else the
+     * remount would change the whole underlying file system.
      */
     static String rebinding(String before, String after) {
         List<String> wanted = List.of(after.split(",", -1));
@@ -82,7 +95,10 @@ final class MountOptions {
         return (isBind(after) ? "" : "bind,") + resets + after;
     }
 
-    /** A remount neither changes the owner and mode of a file system in memory, nor resets its size. */
+    /**
+     * Warns of changes that a remount cannot make to a tmpfs or ramfs: another owner or mode, or a
+     * return to the default size.
+     */
     static void warnOfFixed(SettingChange change, String point, String before, String after) {
         if (!ownership(before).equals(ownership(after)) || (before.contains("size=") && !after.contains("size="))) {
             change.warn(

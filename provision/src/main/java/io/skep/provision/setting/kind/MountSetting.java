@@ -44,7 +44,7 @@ public record MountSetting(
         String options,
         @Default("true") boolean format) implements Setting {
 
-    /** The difference of a mount that holds containerd's data, but does not hold back its start. */
+    /** The difference of a mount that holds containerd's data, if containerd does not wait for the mount at boot. */
     public static final String CONTAINERD_WAITS = "containerd_waits";
 
     private static final String WAITS_FOR_SERVER = "waits_for_server";
@@ -92,7 +92,7 @@ public record MountSetting(
         return type.matches("ext[234]|xfs|btrfs");
     }
 
-    /** The source of such a mount is only a label. */
+    /** Returns whether the file system is in memory. The source of such a mount is only a label. */
     private static boolean isInMemory(String type) {
         return type.matches("tmpfs|ramfs");
     }
@@ -123,7 +123,10 @@ public record MountSetting(
         return "mount/" + SettingScript.digest(claim);
     }
 
-    /** Has the device that skep formatted, even if the change then failed. Format 1 has that in the mount's own record. */
+    /**
+     * Names the record of the formatted device, which is separate so as to survive a failed change.
+     * Format 1 kept the device in the mount's own record.
+     */
     private String formatRecord() {
         return record(point()) + ".formatted";
     }
@@ -198,7 +201,7 @@ public record MountSetting(
         return mounted || fstab.last().isPresent() || record.has(FstabEntry.ENTRY);
     }
 
-    /** The options are those in fstab. The kernel's count only for a mount that was made by hand. */
+    /** Reports the options in fstab, or the kernel's for a mount that was made by hand. */
     private void observeOptions(SettingObservation seen, FstabEntry fstab, UndoRecord record) {
         Optional<String> mounted = seen.facts().first("mounted", point());
         if (fstab.last().isPresent()) {
@@ -245,7 +248,7 @@ public record MountSetting(
         String entry = entry(
                 change, line, source, disk.filter(MountDisk::isBlockDevice).isPresent());
         String previous = record.text(FstabEntry.ENTRY);
-        // A mount that skep only found may be in use, so it stays mounted.
+        // Unmount only if skep wrote the previous entry. A mount that it merely found may be in use.
         boolean detaches = mounted.isPresent()
                 && !previous.isEmpty()
                 && !line.equals(Optional.of(entry))
@@ -267,6 +270,7 @@ public record MountSetting(
         if (!ignoresDevice) {
             record.put(DEVICE, device.orElse(""));
         }
+        // Mount or remount. Unlike a boot, an apply must not keep waiting for an NFS server, hence retry=1.
         if (mounted.isEmpty() || detaches) {
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
         } else if (!change.ignores(OPTIONS)) {
@@ -434,7 +438,7 @@ public record MountSetting(
             change.describeRemoval("it stays as it is");
             return;
         }
-        // First, so that the engine does not stop with the mount.
+        // Delete the drop-ins first. Otherwise systemd would stop the engine along with the mount.
         for (String unit : List.of("docker", "containerd")) {
             if (change.facts().file(dropIn(unit)).isPresent()) {
                 change.run("delete_file", dropIn(unit));
@@ -463,7 +467,7 @@ public record MountSetting(
         change.closeWithDirectories(record, point());
     }
 
-    /** A directory block may set the owner of a mount point. */
+    /** Holds the mount but not its path, so that a directory block may set the mount point's owner. */
     @Override
     public List<String> holds() {
         return path.map("mount "::concat).stream().toList();

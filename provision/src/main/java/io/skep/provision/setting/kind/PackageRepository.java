@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A third-party repository. Its claim starts with "@", and its record holds the claim on its key's file. */
+/**
+ * The {@code repository} block of a {@link PackageSetting}. Its claim is {@code @DIGEST}. Its undo
+ * record also holds the {@link ClaimedFile} notes of the file with the repository's signing key.
+ */
 record PackageRepository(
         Optional<String> url,
         Optional<String> key,
@@ -149,7 +152,7 @@ record PackageRepository(
         record.open();
         keyBytes()
                 .ifPresentOrElse(
-                        bytes -> files.key().write(change, bytes, FileOwner.UNCHANGED, 0644, ""),
+                        bytes -> files.key().write(change, bytes, FileOwner.UNCHANGED, 0644, /* validate= */ ""),
                         () -> files.key().release(change, Optional.empty()));
         if (isApk) {
             record.put("key-name", files.key().path().replaceFirst(".*/", ""));
@@ -161,7 +164,7 @@ record PackageRepository(
             List<String> raw = lines(facts, files.key().path()).stream()
                     .map(HostText::encode)
                     .toList();
-            change.write(files.list().path(), HostText.join(raw), FileOwner.UNCHANGED, 0644, "");
+            change.write(files.list().path(), HostText.join(raw), FileOwner.UNCHANGED, 0644, /* validate= */ "");
         }
         if (!isPresent(facts)) {
             change.run(

@@ -65,13 +65,20 @@ public record PackageSetting(
             .orAbsent(AbsentPackages.class)
             .quietFor(MARKED_MANUAL);
 
-    /** The suffix of the record of a package that was marked as a dependency before. */
+    /**
+     * The suffix of the record that says that a package was marked as automatically installed
+     * before skep changed it.
+     */
     static final String AUTOMATIC = "=auto";
 
     static final String HOLD = "=hold";
     private static final String EARLIER = "earlier";
 
-    /** Returns the program for which declared volumes imply a block. One that was installed by hand serves as well. */
+    /**
+     * Returns {@code rsync} or {@code restic} if the block is the one that declared volumes imply
+     * for that program, such as {@code package.skep_rsync}. For such a block, a program that was
+     * installed by hand counts as installed.
+     */
     public static Optional<String> programOf(String block) {
         return Stream.of("rsync", "restic")
                 .filter(program -> block.equals(Kinds.PACKAGE + ".skep_" + program))
@@ -194,7 +201,7 @@ public record PackageSetting(
         }
         List<String> installed = reportedAs(facts, "installed", desired.names);
         List<String> held = reportedAs(facts, "held", installed);
-        // If only some packages are held, that differs from both values of "hold".
+        // If only some packages are held, report the opposite of the wanted value, so that the plan fixes it.
         boolean wantsHold = desired.hold.or(() -> hold).orElse(false);
         seen.set("hold", Values.bool(wantsHold ? held.equals(installed) : !held.isEmpty()));
         if (seen.intent().ignored().isEmpty() && !claims().containsAll(desired.claims())) {
@@ -225,7 +232,7 @@ public record PackageSetting(
         repository.filter(_ -> !change.ignores("repository")).ifPresent(given -> given.add(change));
         runFor(change, lacking.stream().map(this::record).toList(), "keep_records");
         runFor(change, lacking, "install_packages");
-        // Otherwise autoremove takes them once nothing depends on them.
+        // Mark packages that came as dependencies as manual, or autoremove could uninstall them later.
         List<String> automatic = reportedAs(facts, "automatic", reportedAs(facts, "installed", wanted));
         automatic.forEach(name -> change.record(record(name + AUTOMATIC)).open());
         runFor(change, automatic, "mark_packages", "manual");

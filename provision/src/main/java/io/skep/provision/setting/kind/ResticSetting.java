@@ -25,7 +25,10 @@ import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.Optional;
 
-/** The restic binary from an archive. Its record has the checksums of both, and says whether skep made the link. */
+/**
+ * The restic binary, installed from an archive. Its record has the checksums of the archive and the
+ * binary, and says whether skep created {@link #LINK}.
+ */
 public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
 
     public static final SettingKind KIND = SettingKind.of(
@@ -42,10 +45,14 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
 
     private static final String PATH = "/usr/local/bin/restic";
 
-    /** On the RHEL family, sudo's secure_path lacks /usr/local/bin. Where /usr/sbin is a link, this name is the package's. */
+    /**
+     * A link to the binary, needed because sudo's secure_path on the RHEL family lacks
+     * /usr/local/bin. It is not created where /usr/sbin is itself a link to /usr/bin, because this
+     * path then belongs to the restic package.
+     */
     private static final String LINK = "/usr/sbin/restic";
 
-    /** The scripts know this record's name. */
+    /** The claim on the binary. The shell scripts hard-code this record's name. */
     private static final ClaimedFile BINARY = new ClaimedFile("restic/binary", PATH);
 
     public InstallerFile file() {
@@ -144,7 +151,8 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
                 && HostFile.fingerprintOf(change.facts().file(LINK)).equals(HostFile.linkTo(PATH))) {
             change.run("delete_file", LINK);
         }
-        // The binary can be installed again, so even one that updated itself is no loss.
+        // Note the present binary as skep's own, so that the plan does not report lost edits after a
+        // `restic self-update`. The binary can always be installed again.
         if (BINARY.isClaimed(change)) {
             BINARY.noteAndCompare(change, HostFile.fingerprintOf(change.facts().file(PATH)));
         }

@@ -14,15 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The line that lets one account use sudo. Its file may hold other lines, written by hand. The user's record says whether skep
- * added the line or found it. In format 1 it does not, and the line is always skep's.
+ * The sudoers line that lets one account use sudo. Its file may hold other lines, written by hand.
+ * The user's undo record says whether skep added the line or found it. A record of format 1 does
+ * not say, so the line then counts as added by skep.
  */
 record SudoRule(SettingFacts facts, String user) {
 
     private static final String NOTE = "sudo";
     private static final String ADDED = "added";
 
-    /** sudo skips a file with a dot in its name. */
+    /**
+     * Returns the rule's file. Dots are replaced, because sudo skips a file with a dot in its name.
+     */
     static String path(String user) {
         return "/etc/sudoers.d/skep-" + user.replace('.', '+');
     }
@@ -112,7 +115,7 @@ record SudoRule(SettingFacts facts, String user) {
         if (lines.isEmpty()) {
             change.delete(path(user));
         } else {
-            text().write(change, lines, text().file().isEmpty() ? FileOwner.of(0, 0, 0440) : FileOwner.UNCHANGED, "");
+            text().write(change, lines, text().file().isEmpty() ? FileOwner.of(0, 0, 0440) : FileOwner.UNCHANGED, /* validate= */ "");
         }
     }
 }

@@ -146,7 +146,9 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         UndoRecord record = change.record();
         boolean swapping = change.facts().has("swapping", file());
         fstab(change.facts()).restore(change, record);
-        // Without an entry, skep was interrupted while it wrote the file, which then has no signature yet.
+        // A file without a swap signature is normally someone else's. But if the record has no
+        // fstab entry, skep was interrupted while writing the file, before the file got its
+        // signature.
         boolean isStillSkeps = change.facts().has("swap_file", file()) || !record.has(FstabEntry.ENTRY);
         if (record.has(CREATED) && change.facts().file(file()).isPresent() && isStillSkeps) {
             change.describeRemoval("the swap file is deleted");

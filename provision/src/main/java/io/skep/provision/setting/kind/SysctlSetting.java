@@ -30,7 +30,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Kernel parameters, now and at boot. Each has a record with its earlier value, which is marked as shared while it is ignored. */
+/**
+ * Kernel parameters, set now and at boot. Each parameter has an undo record with its earlier value.
+ * While {@code ignore_changes} covers a parameter, its record has the note {@code shared}, which
+ * says that other programs may set it.
+ */
 record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
     private static final String LOADS_MODULE = "loads_module_at_boot";
@@ -57,7 +61,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
             List.of("vm.dirty_background_bytes", "vm.dirty_background_ratio"),
             List.of("vm.overcommit_kbytes", "vm.overcommit_ratio"));
 
-    /** A parameter exists only once its module is loaded, and a boot skips one that does not exist. */
+    /**
+     * The kernel module behind each pattern of keys. skep loads the module at boot too, because a
+     * boot skips the parameters of a module that is not loaded.
+     */
     private static final Map<String, String> MODULES = Map.of(
             "net\\.(netfilter\\.)?nf_conntrack.*", "nf_conntrack",
             "net\\.bridge\\..*", "br_netfilter",
@@ -65,14 +72,20 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
             "net\\.sctp\\..*", "sctp",
             "sunrpc\\..*", "sunrpc");
 
-    /** Changing one of these resets other parameters, so they come first. */
+    /**
+     * The forwarding parameters. Changing one makes the kernel reset other parameters, so they are
+     * set first.
+     */
     private static final String FORWARDING = "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\..*\\.forwarding)";
 
     /** The engine sets these when it starts, and its containers lose their network without them. */
     private static final String NEEDED_BY_ENGINE =
             "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\.(all|default)\\.forwarding|bridge\\.bridge-nf-call-ip6?tables)";
 
-    /** As for the sysctl program, a slash in a key stands for a dot in a name, such as that of a VLAN. */
+    /**
+     * One kernel parameter. As in the sysctl program, a slash in the key stands for a dot within a
+     * name: {@code eth0/100} is the VLAN {@code eth0.100}.
+     */
     private record Parameter(String key) {
 
         String file() {
@@ -119,7 +132,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         return key.replace('.', '\0').replace('/', '.').replace('\0', '/');
     }
 
-    /** A key whose first separator is a slash is a path. */
+    /**
+     * Rewrites keys that are spelled as paths, such as {@code vm/swappiness}, with dots. Leaves the
+     * spec alone if two keys would collide.
+     */
     private static Entries withDots(Entries spec) {
         if (!(spec.get("values") instanceof Entries given)) {
             return spec;
@@ -184,7 +200,8 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         List<SysctlSetting> forms = seen.settings(SysctlSetting.class);
         SortedMap<String, String> found = valuesOnHost(facts, forms);
         seen.set("values", Values.textEntries(found));
-        // A refresh-only apply reads again with the values that it saves, and must get the same answer.
+        // In effect means that each parameter's file in sysctl.d has its value. A refresh-only plan accepts
+        // any value there: its apply reads again with the values that it saves, and must get the same answer.
         seen.setInEffect(managed(seen)
                 .allMatch(parameter -> parameter.isConfigured(
                                 facts, withSingleSpaces(values.getOrDefault(parameter.key(), "")))
@@ -192,7 +209,8 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                                 && facts.file(parameter.config("sysctl.d")).isPresent())));
         SysctlSetting desired = forms.getLast();
         if (desired.managed(seen).anyMatch(parameter -> !values.containsKey(parameter.key()))) {
-            // Its value may be right already, but only until the next boot.
+            // A parameter that is new in the block may have the right value already, but it still needs
+            // its file in sysctl.d to survive a boot.
             seen.willBe(SettingObservation.RECORDED);
         } else if (desired.managed(seen)
                 .anyMatch(parameter -> parameter.loadable(facts).isPresent()
@@ -202,7 +220,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         return !found.isEmpty();
     }
 
-    /** Returns each parameter's value. A form that has the same value gives its spelling, and the stored form wins. */
+    /**
+     * Returns each parameter's value on the host. If the stored or desired form has that value
+     * apart from whitespace, its spelling is used, with the stored form preferred.
+     */
     private static SortedMap<String, String> valuesOnHost(SettingFacts facts, List<SysctlSetting> forms) {
         SortedMap<String, String> found = new TreeMap<>();
         for (SysctlSetting form : forms.reversed()) {
@@ -273,7 +294,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         }
     }
 
-    /** Returns whether the parameter is written. */
+    /**
+     * Sets a parameter now and at boot. Returns whether it writes the kernel's value.
+     *
+     * @param mayBeReset whether an earlier action changed forwarding, so that the value that was
+     *     read may be outdated
+     */
     private boolean set(SettingChange change, Parameter parameter, boolean mayBeReset) {
         SettingFacts facts = change.facts();
         String value = withSingleSpaces(values.getOrDefault(parameter.key(), ""));
@@ -302,7 +328,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     }
 
     private static void configure(SettingChange change, String path, String line) {
-        change.write(path, (line + "\n").getBytes(UTF_8), FileOwner.UNCHANGED, 0644, "");
+        change.write(path, (line + "\n").getBytes(UTF_8), FileOwner.UNCHANGED, 0644, /* validate= */ "");
     }
 
     private static void write(SettingChange change, String function, Parameter parameter, String value) {
@@ -332,6 +358,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                 change.describeRemoval(key + " stays on, because the engine needs it");
             } else if (record.has(EARLIER) && now.isPresent() && !othersHaveSetIt) {
                 change.describeRemoval("the earlier values are restored");
+                // An earlier 0 means that the twin was in use. Restoring the twin sets this parameter to 0.
                 if (earlier.equals("0") && record.has(TWIN)) {
                     write(
                             change,

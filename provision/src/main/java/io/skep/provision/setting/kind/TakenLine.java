@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A line that skep took out of a file. Its neighbors find its place again after other lines have come or gone.
+ * A line that a {@link LineSetting} removed from a file, saved so that it can be put back. Its
+ * neighbors identify its position even after other lines were added or deleted. They are saved as
+ * digests, because they may be secret.
  *
- * @param previous the digest of the line before it, which itself may be secret
+ * @param index the line's index when it was removed
+ * @param previous the digest of the line before it
  * @param next the digest of the line after it
  */
 record TakenLine(int index, String previous, String next, String raw) {

@@ -33,8 +33,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A systemd unit or an init script. Its record says whether it was enabled and running before, and holds the claim on its file. A
- * mask is such a claim too, because it is a link in that file's place.
+ * A systemd unit or an init script. Its undo record says whether it was enabled and running before,
+ * and holds the {@link ClaimedFile} notes of its file. Masking a unit claims that file too, because
+ * a mask is a link to {@code /dev/null} in the file's place.
+ *
+ * @param content the unit file's text, if it is given and known
+ * @param givenContent the same field as a raw value, which shows whether it is given even while it
+ *     is unknown
  */
 public record UnitSetting(
         Optional<String> name,
@@ -108,7 +113,10 @@ public record UnitSetting(
         return file.equals(unit) || file.equals(unit.replaceFirst("@.*(?=\\.)", "@"));
     }
 
-    /** Returns whether the block only wants the unit off, as it also is on a host that lacks it. */
+    /**
+     * Returns whether the block only wants the unit stopped and disabled. A host without the unit
+     * satisfies such a block.
+     */
     private boolean isOff() {
         return !enabled && !running && !hasContent() && !masked.orElse(false);
     }
@@ -133,7 +141,7 @@ public record UnitSetting(
 
     private Stream<ClaimedFile> files() {
         return name.isPresent() && (hasContent() || masked.isPresent())
-                ? Stream.of(file(true), file(false))
+                ? Stream.of(file(/* systemd= */ true), file(/* systemd= */ false))
                 : Stream.empty();
     }
 
@@ -172,7 +180,7 @@ public record UnitSetting(
         if (masked.orElse(false)) {
             problems.exclude("masked = true", CONTENT);
         }
-        FileSetting.checkContent(problems, "", bytes());
+        FileSetting.checkContent(problems, /* path= */ "", bytes());
     }
 
     @Override
@@ -185,7 +193,7 @@ public record UnitSetting(
             script.run("say_install", unit());
         }
         LockoutGuard.alternativesTo(unit()).forEach(script::unit);
-        for (ClaimedFile file : List.of(file(true), file(false))) {
+        for (ClaimedFile file : List.of(file(/* systemd= */ true), file(/* systemd= */ false))) {
             if (hasContent()) {
                 file.query(script, intent, bytes());
             } else {
@@ -222,7 +230,7 @@ public record UnitSetting(
                     "while " + triggers.getFirst() + " runs, it starts " + unit() + " again.",
                     "Turn that off too, with a unit block of its own.");
         }
-        // The file may be right already, but another block's or nobody's.
+        // The block has gained content. Even if the file is right already, the unit's record must claim it.
         if (!hasContent() && forms.getLast().hasContent() && !seen.intent().ignores(CONTENT)) {
             seen.willBe(SettingObservation.RECORDED);
         }
@@ -247,8 +255,9 @@ public record UnitSetting(
             record.put(CREATED);
         }
         if (masked.orElse(false)) {
-            // systemd cannot disable a masked unit, and stops it without its own commands.
-            set(change, state, false, false, false);
+            // Disable and stop the unit first. Once it is masked, systemd cannot disable it, and would stop it
+            // without running its stop commands.
+            set(change, state, /* boots= */ false, /* runs= */ false, /* rewritten= */ false);
             if (!state.masked() || file.isClaimed(change)) {
                 file.link(change, MASK);
             }
@@ -297,7 +306,7 @@ public record UnitSetting(
                 && masked.isEmpty()
                 && !hasContent()
                 && (boots || runs)
-                && !file(true).isClaimed(change)) {
+                && !file(/* systemd= */ true).isClaimed(change)) {
             change.refuse(unit() + " is masked; to use it, set masked = false");
         }
         if (boots && !state.boots() && change.facts().hasSystemd() && lacksInstall()) {
@@ -324,7 +333,10 @@ public record UnitSetting(
         return "other enabled unit that lets skep in after a boot without " + unit;
     }
 
-    /** Returns whether the unit gets another file. */
+    /**
+     * Writes, unmasks or releases the unit's file, as the block requires. Returns whether that file
+     * changes.
+     */
     private boolean write(SettingChange change, SettingFacts.Unit state, ClaimedFile file) {
         if (hasContent()) {
             file.absorb(change, ClaimedFile.at(file.path()).record());
@@ -334,7 +346,7 @@ public record UnitSetting(
             return false;
         } else if (hasContent()) {
             int mode = !change.facts().hasSystemd() ? 0700 : change.intent().sensitive() ? 0600 : 0644;
-            return file.write(change, bytes().orElse(new byte[0]), FileOwner.UNCHANGED, mode, "");
+            return file.write(change, bytes().orElse(new byte[0]), FileOwner.UNCHANGED, mode, /* validate= */ "");
         }
         return unmaskOrRelease(change, state, file);
     }
@@ -365,7 +377,8 @@ public record UnitSetting(
         }
         boolean starts = runs && (rewritten || !state.active());
         boolean stops = !runs && state.active();
-        // Any unit that starts may be a firewall. Any of the host's own units may be one that a login needs.
+        // Both can lock skep out: a unit that starts may be a firewall, and a login may need a unit
+        // that stops, unless skep created that unit.
         if (starts || (stops && !isCreated(change.record()))) {
             change.guard().requireTrial();
         }
@@ -400,8 +413,8 @@ public record UnitSetting(
         change.describeRemoval("the unit returns to its earlier state");
         boolean boots = change.ignores("enabled") ? state.boots() : wasEnabled;
         boolean runs = change.ignores("running") ? state.active() : wasRunning;
-        // A unit that must stop or be disabled does so first, because skep's file may be its only one.
-        set(change, state, boots && state.boots(), runs && state.active(), false);
+        // Stop or disable the unit before releasing skep's file, because it may have no file afterward.
+        set(change, state, boots && state.boots(), runs && state.active(), /* rewritten= */ false);
         boolean rewritten = file.release(change, bytes());
         if (rewritten) {
             if (runs && state.active()) {
@@ -412,14 +425,17 @@ public record UnitSetting(
             relink(change);
             change.run("restore_unit", unit(), boots, runs);
         } else if (state.loaded() && !state.masked()) {
-            set(change, state, boots, runs, false);
+            set(change, state, boots, runs, /* rewritten= */ false);
         }
         if (runs && !state.active()) {
             change.record().lines(FOLLOWERS).forEach(follower -> change.run("start_follower", follower));
         }
     }
 
-    /** A package may bring the unit, and start it. */
+    /**
+     * A unit that must be off is checked again, because a package in {@code depends_on} may install
+     * and start it.
+     */
     @Override
     public boolean isCheckedAgain() {
         return isOff();

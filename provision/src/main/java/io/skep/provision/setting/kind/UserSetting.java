@@ -305,7 +305,9 @@ record UserSetting(
         return facts.has("program", BASH) ? BASH : "/bin/sh";
     }
 
-    /** A new account may find keys in an old home. They go if the block lists keys. */
+    /**
+     * Warns if an old home has keys that the new account loses because the block lists other keys.
+     */
     private void warnOfOtherKeys(SettingChange change, AuthorizedKeys file) {
         List<String> others = new ArrayList<>(file.present());
         keys.ifPresent(others::removeAll);
@@ -413,7 +415,8 @@ record UserSetting(
     }
 
     private void delete(SettingChange change, HostAccounts accounts, User account) {
-        // Format 1 does not say whose the group is. useradd gave a group of its own the user's ID.
+        // A record of format 1 does not say whether skep created the group. Assume so if the GID
+        // equals an ordinary UID, as it does for a group that useradd created with the account.
         boolean madeGroup = change.record().has(CREATED_GROUP)
                 || (change.record().isFormatOne() && account.uid() == account.gid() && account.uid() >= 1000);
         accounts.retire(change, user(), account.uid(), account.gid());
@@ -421,7 +424,7 @@ record UserSetting(
         accounts.group(user()).ifPresent(group -> {
             UndoRecord groupBlock = change.record(GroupSetting.recordOf(user()));
             if (madeGroup && groupBlock.exists()) {
-                // A group block has the group too, and deletes it when that block goes.
+                // A group block manages this group too. Hand it over, so that removing that block deletes it.
                 groupBlock.put(GroupSetting.CREATED);
             }
             boolean isNeeded = groupBlock.exists()

@@ -63,7 +63,9 @@ public final class LoginMethods {
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<KeyFile> offeredFiles = new ArrayList<>();
     private final List<byte[]> offeredByAgent = new ArrayList<>();
+    /** The agent's keys. Empty until the agent has been queried. */
     private Optional<List<AgentKey>> agentKeys = Optional.empty();
+    /** Why the agent offers no keys. Empty if it has keys, or has not been queried. */
     private String agentProblem = "";
 
     private LoginMethods(String host, Endpoint endpoint, UserKeys userKeys, SSHClient client) {
@@ -130,6 +132,10 @@ public final class LoginMethods {
         }
     }
 
+    /**
+     * Returns which keys to offer besides the configured ones. With only a password configured,
+     * that is none, unless an agent is configured too.
+     */
     private Fallback fallback() {
         if (!credentials.keys().isEmpty()) {
             return credentials.fallback();
@@ -148,6 +154,9 @@ public final class LoginMethods {
                 .toList();
     }
 
+    /**
+     * Offers a key file. If skep cannot load it, offers the matching key from the agent instead.
+     */
     private void addFile(KeyFile file) throws RemoteException {
         Optional<KeyPairWrapper> pair = load(file);
         if (pair.isPresent()) {
@@ -282,7 +291,7 @@ public final class LoginMethods {
         if (Values.revealed(secret) instanceof Text(String text)) {
             return text;
         }
-        throw new RemoteException("cannot log in to " + host + ": the " + description + " is not available", false);
+        throw new RemoteException("cannot log in to " + host + ": the " + description + " is not available", /* retryable= */ false);
     }
 
     private RemoteException failure(String reason) {

@@ -36,7 +36,12 @@ public final class SshConnector {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
+    /**
+     * How long a rejected key is retried on a host that has just booted, and may still be
+     * installing its keys.
+     */
     private static final Duration LOGIN_GRACE_AFTER_BOOT = Duration.ofSeconds(20);
+    /** How long a rejected key is retried on any other host. */
     private static final Duration LOGIN_GRACE = Duration.ofSeconds(3);
 
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(20);
@@ -55,7 +60,11 @@ public final class SshConnector {
     /** Stays below the five refused connections after which fail2ban bans an address by default. */
     private static final int MAX_REJECTIONS = 3;
 
-    /** A fingerprint does not reveal its key type, so each type that the host may have is requested in turn. */
+    /**
+     * The host key algorithms to request, one list per connection. A fingerprint does not reveal
+     * its key type, so each type that the host may have is requested in turn. The empty list stands
+     * for the default algorithms.
+     */
     private static final List<List<String>> ALGORITHMS_BY_KEY_TYPE = List.of(
             List.of(),
             List.of("ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"),
@@ -66,12 +75,19 @@ public final class SshConnector {
     private final Config config;
     private final LoginMethods.UserKeys userKeys;
     private final JumpTunnel tunnel;
+    /**
+     * Present only in {@link #learnHostKey}, where it records the host key instead of verifying it.
+     */
     private final Optional<FirstContact> firstContact;
 
     // Guarded by the lock of ConnectionPool.
     private Optional<LoginRejectedException> lastRejection = Optional.empty();
     private long lastRejectionNanos;
     private int rejectedConnections;
+    /**
+     * Whether the host seems to have just booted: it is new, or has been unreachable since the last
+     * login.
+     */
     private boolean booting;
     private Optional<Authentication> authentication = Optional.empty();
 
@@ -90,8 +106,9 @@ public final class SshConnector {
     }
 
     /**
-     * Returns the host key with which a new machine first admits the login. A key that it presented before may be the image's,
-     * which cloud-init replaces before it installs the user's.
+     * Logs in to a new machine, and returns the host key of the first successful login. The key of
+     * an earlier, rejected attempt may be the image's own, because cloud-init replaces the host
+     * keys before it installs the user's SSH key.
      */
     public static String learnHostKey(
             JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys, Duration timeout, Consumer<String> onWait)
@@ -157,7 +174,7 @@ public final class SshConnector {
 
     private static RemoteException gaveUp(RemoteException last, Duration timeout) {
         return new RemoteException(
-                last.getMessage() + ". No attempt succeeded " + TimeLimits.within(timeout), true, last);
+                last.getMessage() + ". No attempt succeeded " + TimeLimits.within(timeout), /* retryable= */ true, last);
     }
 
     private void recordRejection(LoginRejectedException rejection) {
@@ -190,6 +207,10 @@ public final class SshConnector {
         }
     }
 
+    /**
+     * Tries to log in once. That can take several connections, if the server closes one before
+     * every credential has been offered.
+     */
     private SshLink attempt() throws RemoteException, InterruptedException {
         authentication = Optional.empty();
         while (true) {
@@ -216,6 +237,8 @@ public final class SshConnector {
                 // The host key was accepted, so trying other key types would change nothing.
                 throw rejection;
             } catch (RemoteException e) {
+                // Try the next key type only once a host key has failed to match. If all fail,
+                // report the first.
                 if (check.rejectionMessage().isEmpty() && firstFailure.isEmpty()) {
                     throw e;
                 }
