@@ -59,7 +59,10 @@ public final class CommandLines {
         }
     }
 
-    /** Returns the value of {@code -chdir}, which is needed before the arguments are parsed. */
+    /**
+     * Returns the working directory, as {@code -chdir} sets it. The arguments are searched by hand, because the
+     * directory is needed before picocli parses them.
+     */
     private static Path directoryOf(List<String> args) {
         String directory = "";
         for (int index = 0; index < indexOfCommand(args); index++) {
@@ -138,6 +141,7 @@ public final class CommandLines {
         return ExitCode.FAILED.number();
     }
 
+    /** Returns hints for unknown arguments that come from Terraform or, failing that, from another tool. */
     private static List<String> hintsFor(CommandLine command, List<String> refused) {
         List<String> hints = TerraformHints.forArguments(command.getCommandName(), refused);
         String words = command.getCommandSpec().qualifiedName().replaceFirst("^skep ?", "");

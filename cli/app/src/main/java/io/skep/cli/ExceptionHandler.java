@@ -41,6 +41,8 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
             return exitCode;
         }
         skep.advice().add(NextStep.of(failure));
+        // FAILED and LOCKED would suggest that nothing happened. A run that has begun to make changes exits with
+        // PARTIAL instead.
         if (skep.hasChanged() && (exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number())) {
             err.println(width.wrapMessage(
                     "This run had already made changes, and the state may be missing the last of them."));
@@ -67,7 +69,7 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
     static int reportBug(Throwable failure, PrintWriter err) {
         err.println(
                 "This is a bug in skep " + SkepVersion.NUMBER + ". Please report it and include the following output:");
-        failure.printStackTrace(new EscapingWriter(err, () -> false));
+        failure.printStackTrace(new EscapingWriter(err, /* colored= */ () -> false));
         err.flush();
         return ExitCode.BUG.number();
     }
@@ -81,6 +83,7 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
         };
     }
 
+    /** Appends a cause such as {@code java.io.IOException: Disk full}, unless the message already gives its reason. */
     private static String withCause(String message, String cause) {
         String reason = cause.substring(cause.indexOf(": ") + 1).strip();
         return message.contains(reason) ? message : message + ": " + cause;

@@ -31,8 +31,9 @@ final class TerraformEnvironment {
         if (UNAFFECTED_COMMANDS.contains(command)) {
             return List.of();
         }
-        // skep does read TF_VAR_ variables if the topology sets terraform_files, so they need no warning then. `skep
-        // adopt -terraform` reads them too, before it has written that setting.
+        // TF_VAR_ variables need no warning in the two cases in which skep does read them: the topology sets
+        // terraform_files, or `skep adopt -terraform` is taking over a Terraform directory and has yet to write that
+        // setting.
         boolean isTakeover = command.equals("adopt")
                 && arguments.stream()
                         .anyMatch(argument -> argument.equals("--terraform") || argument.startsWith("--terraform="));
@@ -47,6 +48,7 @@ final class TerraformEnvironment {
                 .toList();
     }
 
+    /** Returns what to do instead of setting a Terraform variable, or empty if the variable needs no warning. */
     private static Optional<String> adviceFor(String name, String command, Map<String, String> environment) {
         if (VARIABLES_WITH_EQUIVALENT.contains(name)
                 || name.equals("TF_CLI_ARGS_" + command.replace('-', '_'))

@@ -69,6 +69,7 @@ public record AdoptReport(SwarmFiles files) {
         return notAdopted;
     }
 
+    /** How many resources of one kind were adopted, and the paths of the attributes that any of them sets. */
     private record KindSummary(int count, SortedSet<String> paths) {}
 
     private SortedMap<String, KindSummary> summarizeByKind() {
@@ -92,9 +93,15 @@ public record AdoptReport(SwarmFiles files) {
         return resources;
     }
 
+    /**
+     * Adds the dotted path of each attribute that a body sets to {@code paths}.
+     *
+     * @param path the prefix of the paths: empty for the resource's own body, and otherwise ending in a dot
+     */
     private static void collectPaths(String path, Entries body, AdoptedResource resource, SortedSet<String> paths) {
         for (Map.Entry<String, Value> entry : body.entries().entrySet()) {
             String entryPath = path + entry.getKey();
+            // At the top level, the schema tells a block from a map. Deeper down, every map counts as a block.
             boolean isBlock =
                     !path.isEmpty() || resource.schema().block(entry.getKey()).isPresent();
             if (isBlock && entry.getValue() instanceof Entries inner) {

@@ -61,7 +61,7 @@ public final class ApplyWorkflow {
     private final boolean runPreflight;
 
     public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove) {
-        this(session, outputOptions, autoApprove, true);
+        this(session, outputOptions, autoApprove, /* runPreflight= */ true);
     }
 
     /**
@@ -77,6 +77,7 @@ public final class ApplyWorkflow {
         this.runPreflight = runPreflight;
     }
 
+    /** Creates a plan, shows it, and applies it once it is approved. */
     public ExitCode planAndApply(Topology topology, LoadedTopology loaded, boolean destroy)
             throws InterruptedException {
         // Without a prompt, the apply follows the plan at once, so one lock and one refresh serve both.
@@ -162,6 +163,7 @@ public final class ApplyWorkflow {
         ApplyResult result = execute(plan, resolver, operation, localChanges);
         String elapsed = DurationFormat.total(
                 Duration.between(start, session.skep().context().clock().now()));
+        // The following updates and warnings apply whether or not every step succeeded.
         updateClientFiles(session, result.state());
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
         List<String> started = new ArrayList<>(result.completed());
@@ -176,6 +178,7 @@ public final class ApplyWorkflow {
             new SshConfig(session.skep()).nextStepHint(result.state()).ifPresent(session.reporter()::hint);
             return ExitCode.SUCCESS;
         }
+        // The apply failed or was interrupted. Say how far it got, and how to resume it.
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
         reportFindings(result);
@@ -190,6 +193,7 @@ public final class ApplyWorkflow {
                         .orElse(ExitCode.PARTIAL);
     }
 
+    /** Reports what the apply found when it read the resources that it had touched, after its last step. */
     private void reportFindings(ApplyResult result) {
         if (!result.findings().isEmpty()) {
             session.reporter()
@@ -255,6 +259,8 @@ public final class ApplyWorkflow {
     /** Adds the next steps of each failure to the command's advice, followed by the command that resumes the run. */
     static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
         for (ApplyResult.Failure failure : result.failed()) {
+            // A convergence outcome, such as rolled-back, means that every request was sent but the cluster did not
+            // converge. Resuming would fail the same way, so the user must fix the cause first.
             boolean failsAgain = failure.nextSteps().isEmpty()
                     && failure.convergenceOutcome().isPresent();
             session.skep()

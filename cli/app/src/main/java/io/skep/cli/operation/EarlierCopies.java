@@ -22,7 +22,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Tells the user where values remain in clear after an apply has removed them from the current state. */
+/**
+ * Warns that old versions of the state still hold sensitive values in clear. This happens when the user marks a value
+ * as sensitive after it was stored: the apply removes the value from the current state, but not from earlier
+ * generations.
+ */
 final class EarlierCopies {
     private EarlierCopies() {}
 

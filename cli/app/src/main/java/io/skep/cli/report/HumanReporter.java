@@ -41,6 +41,8 @@ public final class HumanReporter implements Reporter {
     private final PlanDetail detail;
     private final DiagnosticsView diagnosticsView;
     private final ProgressDisplay display;
+
+    /** Makes the display update its elapsed times while no event arrives. */
     private final Ticker ticker;
     private final PrintWriter err;
     private final Advice advice;

@@ -26,7 +26,10 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
     @Override
     void diagnostics(List<Diagnostic> diagnostics, Sources sources);
 
-    /** Reports diagnostics about the given hosts. Text output prints a warning that holds for several only once. */
+    /**
+     * Reports diagnostics about the given hosts. If the same warning applies to several hosts, text output prints it
+     * once.
+     */
     default void diagnostics(List<Diagnostic> diagnostics, Sources sources, HostMessages hosts) {
         diagnostics(diagnostics, sources);
     }
@@ -35,16 +38,19 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
     void failed(Exception failure);
 
     /**
-     * Reports a plan. {@link #conclude} follows, after anything else that there is to say about it.
+     * Reports a plan. The caller then reports any costs and accounts, and ends with {@link #conclude}.
      *
      * @param priorOutputs the outputs after the last apply
      */
     void plan(Plan plan, SortedMap<String, Value> priorOutputs);
 
-    /** Reports what the reader of a plan must see last. JSON output has reported it with the plan. */
+    /**
+     * Reports the conclusion of a plan, which comes last so that it stays on screen. JSON output prints nothing here,
+     * because {@link #plan} has already reported everything.
+     */
     void conclude(Plan plan);
 
-    /** Sets which of the warnings that are reported from now on are shown. */
+    /** Sets the filter for later warnings, which hides those that the topology accepts. */
     void select(WarningSelection selection);
 
     /** Reports the cost of the hosts in the plan that was just reported. */
@@ -63,7 +69,11 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
      */
     void applyCompleted(PlanSummary summary, String operation, String elapsed);
 
-    /** Reports what an apply found when it read back, and what to do about the things that are out of service. */
+    /**
+     * Reports what an apply found when it read the resources that it had touched, after its last step.
+     *
+     * @param remedies what to do about anything that is out of service
+     */
     void readBack(List<RunFinding> findings, List<String> remedies);
 
     void outputs(SortedMap<String, Value> outputs);

@@ -57,10 +57,14 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     private final StateLocalizer stateLocalizer;
     private final SessionPlanner planner;
 
+    /** The store that all threads share after {@link #startWatching}. It takes no lock. */
     private Optional<StateStore> watchedStore = Optional.empty();
+
+    /** The store to use during {@link #underLock}. It takes no lock of its own, because the session holds the lock. */
     private Optional<StateStore> lockedStore = Optional.empty();
     private Optional<RefreshSnapshot> refreshUnderLock = Optional.empty();
 
+    /** Empty until the backend is first needed. */
     private Optional<BackendConfig> backend = Optional.empty();
 
     private CommandSession(SkepCommand skep, PlanningOptions options, Reporter reporter) {
@@ -167,8 +171,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /**
-     * Turns this into a session that keeps reading, from several threads. It stays in its workspace, shares one
-     * connection to the backend and shows no progress.
+     * Prepares the session for a command that reads the cluster repeatedly, from several threads. From then on, the
+     * session stays in its workspace, shares one connection to the backend and shows no progress.
      *
      * @return the shared store, for reading the lock and the journal
      */
@@ -224,6 +228,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return run(loaded, loaded.problemsWithoutPlan(), action);
     }
 
+    /** Loads the topology. If the state's values are not enough to evaluate it, also reads its data sources. */
     private LoadedTopology readCurrentTopology() throws InterruptedException {
         LoadedTopology stored = readTopology();
         LoadedTopology loaded = stored.withCurrentData(
@@ -353,7 +358,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         ExitCode run() throws InterruptedException;
     }
 
-    /** Keeps the refresh of a plan for its apply, if the session holds the lock. */
+    /**
+     * Saves the refresh that a plan was made from, so that the apply need not refresh again. The refresh is saved only
+     * while the session holds the lock, because another run could otherwise make it outdated.
+     */
     void keepRefresh(RefreshSnapshot refresh) {
         refreshUnderLock = lockedStore.map(_ -> refresh);
     }

@@ -143,7 +143,7 @@ public final class PlanningOptions {
         return joinQuoted(arguments(nonSensitive, targets, excludes, replaces));
     }
 
-    /** Returns the arguments that resume an apply, not quoted or joined. */
+    /** Returns the arguments that resume an apply, as a list of unquoted strings. */
     public List<String> toResume(Plan plan, ApplyResult result) {
         PendingOptions pending = new PendingOptions(plan, result.state(), result.completed());
         return arguments(
@@ -178,11 +178,12 @@ public final class PlanningOptions {
         return args;
     }
 
-    /** Returns only the variable options as shell arguments, because a saved plan may need them too. */
+    /** Returns only the variable options as shell arguments, for the command that applies a saved plan. */
     public String variableArguments(Set<String> nonSensitive) {
         return joinQuoted(variables.toArguments(nonSensitive));
     }
 
+    /** Quotes each argument and puts a space before it, so that the result can be appended to a command. */
     private static String joinQuoted(List<String> args) {
         return args.stream().map(arg -> " " + Command.quote(arg)).collect(Collectors.joining());
     }

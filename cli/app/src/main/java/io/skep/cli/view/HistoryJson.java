@@ -67,7 +67,7 @@ public final class HistoryJson {
                 .withIf(change.action() == RunChange.Action.STEP, "title", change.detail());
     }
 
-    /** Whole seconds, because jq's {@code fromdate} reads nothing else. */
+    /** Formats a time in whole seconds, because jq's {@code fromdate} cannot parse fractions. */
     private static String format(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }

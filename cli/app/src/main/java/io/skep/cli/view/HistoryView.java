@@ -77,7 +77,7 @@ public record HistoryView(Instant now, String invocation) {
         text.append(
                 run.findings().isEmpty()
                         ? ""
-                        : "\n" + FindingsView.render(run.findings(), UnaryOperator.identity(), true));
+                        : "\n" + FindingsView.render(run.findings(), UnaryOperator.identity(), /* full= */ true));
         failures.forEach(failure -> text.append("\nError: " + failure.address() + ": " + failure.error() + "\n"));
         return text.toString().stripTrailing();
     }

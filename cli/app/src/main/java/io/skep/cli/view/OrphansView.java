@@ -14,8 +14,8 @@ import java.util.SortedMap;
  * in the state of any workspace that skep could read.
  *
  * @param searchResult the result of the search for tagged hosts, which includes the drivers that could not be queried
- * @param unreadableWorkspaces the reason that a workspace's state could not be read, by workspace name; its hosts may
- *     be listed as orphans
+ * @param unreadableWorkspaces why each unreadable workspace's state could not be read, by workspace name. The hosts of
+ *     these workspaces may be listed as orphans by mistake.
  */
 public record OrphansView(
         String topologyName,
@@ -61,7 +61,11 @@ public record OrphansView(
         return table.render().stripTrailing();
     }
 
-    /** Returns the orphans as one JSON document. */
+    /**
+     * Returns the orphans as one JSON document. In it, {@code silent} has the drivers whose query failed, {@code
+     * closed} the drivers that this machine has no access to, and {@code unread} the workspaces whose state could not
+     * be read.
+     */
     public JsonWriter.Fields json() {
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)

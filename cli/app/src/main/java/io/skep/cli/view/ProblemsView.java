@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Renders the problems for {@code status} and {@code doctor}, as text and as JSON.
  *
  * @param operation the operation that another process is running
- * @param invocation how a command for this topology starts
+ * @param invocation the command prefix that runs skep in the same directory
  */
 public record ProblemsView(List<Problem> problems, Optional<RunningOperation> operation, String invocation) {
 
@@ -26,7 +26,12 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
         return new ProblemsView(health.problems(), health.operation(), invocation);
     }
 
-    /** Returns the running operation and each problem with its next steps, or else {@code ifNone}. */
+    /**
+     * Returns a paragraph for the running operation, if any, and one for each problem with its next steps.
+     *
+     * @param ifNone the text to show if there are no problems. It is left out while another process changes the
+     *     cluster, because drift is not checked then.
+     */
     String text(String ifNone) {
         List<String> paragraphs = new ArrayList<>();
         operation.ifPresent(running -> paragraphs.add("Running now: " + running.name() + ", by " + running.who()

@@ -25,8 +25,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Builds the output of {@code skep status -prometheus}. Every sample names its topology and workspace, because the
- * textfile collector rejects a series that appears in two files. What could not be read has no sample.
+ * Builds the output of {@code skep status -prometheus}. A value that could not be read has no sample.
+ *
+ * <p>Every sample is labeled with its topology and workspace. Users may write one file for each cluster, and the node
+ * exporter's textfile collector rejects a series that appears in two files.
  */
 public final class StatusMetrics {
 
@@ -60,7 +62,7 @@ public final class StatusMetrics {
                         expiry.expiresAt().getEpochSecond()));
     }
 
-    /** Adds what was read, and the judgement of it. */
+    /** Adds the metrics that were read from the cluster and those about its problems, and returns this object. */
     public StatusMetrics with(ClusterReading cluster, ClusterHealth health) {
         text.gauge(
                 "skep_problems",
@@ -88,7 +90,7 @@ public final class StatusMetrics {
                 .forEach(drift -> text.flag(
                         "skep_resource_drifted",
                         "1 for each resource that has drifted.",
-                        true,
+                        /* value= */ true,
                         "address",
                         drift.address().toString()));
         health.hosts().forEach(host -> addHost(host.address(), cluster));
@@ -229,8 +231,12 @@ public final class StatusMetrics {
         volume.drills().ifPresent(timer -> addTimer("drill", timer, labels));
     }
 
+    /**
+     * Adds the metrics of a volume's backups or of its restore drills. The action is {@code backup} or {@code drill}.
+     */
     private void addTimer(String action, TimerHealth timer, String[] labels) {
         String prefix = "skep_" + action;
+        // There is no record if the timer is missing or could not be read.
         if (timer.record().isPresent()) {
             text.flag(
                     prefix + "_failed",

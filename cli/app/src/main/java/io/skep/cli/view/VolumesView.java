@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 /** Renders declared volumes and their snapshots, for {@code skep volume} and {@code skep status}. */
 public record VolumesView(Instant now) {
 
-    /** Returns the table of {@code skep status} after an empty line, if there are volumes. */
+    /**
+     * Returns an empty line and the volume table of {@code skep status}, or an empty string if there are no volumes.
+     */
     String status(List<VolumeHealth> volumes) {
         Table table = table(volumes, List.of(), _ -> List.of());
         return table.isEmpty() ? "" : "\n" + table.render();
     }
 
+    /** Returns the output of {@code skep volume list}: the declared volumes, and then the old copies. */
     public String list(List<VolumeUsage> volumes, OldCopies old) {
         Map<VolumeHealth, String> sizes = new HashMap<>();
         volumes.forEach(usage ->
@@ -61,7 +64,10 @@ public record VolumesView(Instant now) {
                         + " `skep volume erase NAME` frees its space.\n";
     }
 
-    /** Builds the table of volumes, with extra columns before the backups. It has a column for drills only if a volume has one. */
+    /**
+     * Builds the table of volumes. The extra columns come before the column for backups. There is a column for restore
+     * drills only if some volume has a drill.
+     */
     private Table table(
             List<VolumeHealth> volumes, List<String> extraTitles, Function<VolumeHealth, List<String>> extraCells) {
         boolean hasDrills = volumes.stream().anyMatch(volume -> volume.drills().isPresent());
@@ -86,6 +92,7 @@ public record VolumesView(Instant now) {
         return table;
     }
 
+    /** Returns the age of the last good backup or drill, and a note about the latest run if there is one to make. */
     private String describe(TimerHealth timer) {
         String last = timer.lastGood().map(time -> age(time) + " ago").orElse("none yet");
         if (timer.record().isEmpty()) {
@@ -104,7 +111,13 @@ public record VolumesView(Instant now) {
         return Wording.age(time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
     }
 
-    /** Lists a volume's snapshots, and then those that may be its own from before a renaming, or says how to see them. */
+    /**
+     * Returns the output of {@code skep volume snapshots}.
+     *
+     * @param own the snapshots that were taken under the current names of the topology and the volume
+     * @param others the snapshots that may be this volume's too, from before the topology or the volume was renamed
+     * @param all whether to list {@code others}. If false, they are only counted, unless {@code own} is empty.
+     */
     public String snapshots(List<Snapshot> own, List<SnapshotListing.Other> others, boolean all) {
         if (others.isEmpty()) {
             return snapshots(own);
@@ -124,6 +137,8 @@ public record VolumesView(Instant now) {
     }
 
     private String snapshots(List<Snapshot> snapshots) {
+        // If a volume was destroyed and created again under the same name, the new volume's snapshots have a higher
+        // rank. Snapshots below the highest rank of a good snapshot are marked as those of an earlier volume.
         long latest = snapshots.stream()
                 .filter(Snapshot::isGood)
                 .mapToLong(Snapshot::rank)

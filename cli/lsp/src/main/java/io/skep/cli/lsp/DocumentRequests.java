@@ -41,7 +41,7 @@ import org.eclipse.lsp4j.jsonrpc.messages.ResponseError;
 import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 import org.eclipse.lsp4j.services.TextDocumentService;
 
-/** Answers the messages about one file. It ignores a document whose URI names no local file. */
+/** Answers the editor's messages about a single file. A document whose URI names no local file is ignored. */
 public final class DocumentRequests implements TextDocumentService {
     private final CommandContext context;
     private final OpenDocuments documents;
@@ -54,7 +54,10 @@ public final class DocumentRequests implements TextDocumentService {
         this.checks = checks;
     }
 
-    /** Takes note of what the editor supports, which it says before it asks anything. */
+    /**
+     * Records which features the editor supports. The editor sends them in {@code initialize}, before any other
+     * request.
+     */
     void adaptTo(ClientCapabilities client) {
         assistant = Optional.of(new EditorAssistant(context.components().get().blocks(), documents, client));
     }
@@ -110,7 +113,7 @@ public final class DocumentRequests implements TextDocumentService {
         return CompletableFuture.completedFuture(Either.forLeft(assistant().complete(params)));
     }
 
-    /** The protocol's answer for no hover is null. */
+    /** Answers with null if there is nothing to show, as the protocol requires. */
     @Override
     public CompletableFuture<Hover> hover(HoverParams params) {
         return CompletableFuture.completedFuture(assistant().hover(params).orElse(null));

@@ -20,14 +20,19 @@ import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 import org.eclipse.lsp4j.jsonrpc.messages.ResponseMessage;
 
 /**
- * Reads the editor's messages, and answers one that it cannot read with an error. LSP4J's own reader allocates whatever
- * length a header claims, and only logs a malformed message, with its text, which may hold a secret.
+ * Reads the editor's messages, and answers an unreadable message with an error.
+ *
+ * <p>This class replaces LSP4J's own reader, which has two faults. That reader allocates whatever length a header
+ * claims. It also logs a malformed message instead of answering it, and the logged text may hold a secret.
  */
 final class MessageReader {
     private static final int MAX_MESSAGE_BYTES = 64 << 20;
     private static final int MAX_HEADER_LENGTH = 1000;
 
-    /** Not anchored, so that reading resumes after a message whose length was given too short. */
+    /**
+     * Matches the length header at the end of a line. If a message declared too short a length, the rest of its content
+     * precedes the next header on the same line. The pattern skips that rest, so that reading can resume.
+     */
     private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)content-length: *(\\d{1,18})$");
 
     private final InputStream in;
@@ -68,7 +73,7 @@ final class MessageReader {
         }
     }
 
-    /** Returns the next line, or the end of a long one. Returns empty at the end of the stream. */
+    /** Returns the next line, or only its last part if it is very long. Returns empty at the end of the stream. */
     private Optional<String> readHeader() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next >= 0; next = in.read()) {
@@ -93,7 +98,7 @@ final class MessageReader {
         }
     }
 
-    /** Reads instead of skipping, because a pipe cannot seek. */
+    /** Drops that many bytes of input. They are read rather than skipped, because a pipe cannot seek. */
     private void discard(long length) throws IOException {
         byte[] buffer = new byte[1 << 16];
         for (long left = length; left > 0 && !stopped; left -= buffer.length) {

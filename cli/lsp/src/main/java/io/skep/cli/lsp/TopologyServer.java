@@ -27,7 +27,10 @@ import org.eclipse.lsp4j.services.LanguageServer;
 import org.eclipse.lsp4j.services.TextDocumentService;
 import org.eclipse.lsp4j.services.WorkspaceService;
 
-/** Answers the messages about the session and the workspace. {@link DocumentRequests} answers those about a file. */
+/**
+ * The language server of {@code skep lsp}. It answers the editor's messages about the session and the editor's
+ * workspace, and leaves those about a single file to {@link DocumentRequests}.
+ */
 public final class TopologyServer implements LanguageServer, WorkspaceService {
     private final BackgroundChecks checks;
     private final DocumentRequests documentRequests;
@@ -74,13 +77,13 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
     @Override
     public void initialized(InitializedParams params) {
         if (canWatchFiles) {
-            // A topology can read a file of any name.
+            // Watch every file, because a topology can read a file of any name.
             FileSystemWatcher everyFile = new FileSystemWatcher(Either.forLeft("**/*"));
             Registration watch = new Registration(
                     "files",
                     "workspace/didChangeWatchedFiles",
                     new DidChangeWatchedFilesRegistrationOptions(List.of(everyFile)));
-            // An editor that refuses still has its topologies checked after each edit.
+            // Ignore the answer. If the editor refuses to watch files, topologies are still checked after each edit.
             var _ = editor.orElseThrow().registerCapability(new RegistrationParams(List.of(watch)));
         }
     }

@@ -66,10 +66,11 @@ import java.util.stream.Stream;
  * The components that skep is assembled from. This is the composition root: the only class that knows every module.
  *
  * @param resourceTypes all resource types
- * @param blocks all top-level block types of a topology; those of {@link Declared} types are added
+ * @param blocks all top-level block types of a topology; the constructor adds each resource type that is {@link
+ *     Declared}
  * @param rules the ordering rules and checks, which the planner runs by their stages
  * @param connectionFactory creates the host connections of one run from the data directory and the clock
- * @param providers what stands in for the installed providers, in a simulation
+ * @param providers the providers to use in a simulation; empty to run the installed providers
  */
 public record Components(
         List<ResourceType> resourceTypes,
@@ -94,7 +95,7 @@ public record Components(
         this(resourceTypes, blocks, rules, connectionFactory, Optional.empty());
     }
 
-    /** Returns a copy that uses these providers, and starts none. */
+    /** Returns a copy that uses the given providers instead of starting the installed ones. */
     public Components with(Providers others) {
         return new Components(resourceTypes, blocks, rules, connectionFactory, Optional.of(others));
     }
@@ -110,7 +111,7 @@ public record Components(
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines));
         List<BlockType> blocks = new ArrayList<>();
-        blocks.add(new HostBlock(false));
+        blocks.add(new HostBlock(/* simulated= */ false));
         blocks.addAll(ProvisionTypes.blocks());
         blocks.addAll(SwarmTypes.blocks());
         blocks.add(new HookBlock());
@@ -155,7 +156,7 @@ public record Components(
      */
     public Components simulateAllHosts(SimulatedFleet fleet) {
         List<BlockType> simulated = blocks.stream()
-                .map(block -> block instanceof HostBlock ? new HostBlock(true) : block)
+                .map(block -> block instanceof HostBlock ? new HostBlock(/* simulated= */ true) : block)
                 .toList();
         return new Components(resourceTypes, simulated, rules, (_, _) -> new SimulatedConnections(fleet), providers);
     }
@@ -195,8 +196,9 @@ public record Components(
     }
 
     /**
-     * Returns whether destroying a host of this driver certainly deletes its machine. A Docker Machine plugin may only
-     * have adopted the machine, and a provider's VM may stay in the topology without its host.
+     * Returns whether destroying a host of this driver certainly deletes its machine. That is not certain for the
+     * {@code machine} driver, whose plugin may only have adopted the machine. Nor is it for a host on a provider's VM,
+     * because the VM's own block may stay in the topology.
      */
     private static boolean deletesMachines(String driver) {
         return !driver.equals("machine")

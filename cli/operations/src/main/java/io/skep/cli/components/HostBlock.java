@@ -48,9 +48,9 @@ final class HostBlock implements BlockType {
      */
     HostBlock(boolean simulated) {
         this.simulated = simulated;
-        Schema all = Schema.of(NAME).withLabelledBlock("driver", true, Drivers.schemas());
+        Schema all = Schema.of(NAME).withLabelledBlock("driver", /* required= */ true, Drivers.schemas());
         for (NestedBlockType nested : NESTED) {
-            all = all.withBlock(nested.name(), false, false, nested.schema());
+            all = all.withBlock(nested.name(), /* required= */ false, /* repeated= */ false, nested.schema());
         }
         this.schema = all;
     }
@@ -82,7 +82,10 @@ final class HostBlock implements BlockType {
         return outputs().stream().filter(name -> !missing.contains(name)).toList();
     }
 
-    /** A simulated host drops the settings of the driver that it stands in for. */
+    /**
+     * Returns true only for the {@code driver} block of a simulated host. Such a host drops the real driver's settings,
+     * so sensitive values among them never reach its spec.
+     */
     @Override
     public boolean consumesSensitive(String attribute) {
         return simulated && attribute.equals("driver");

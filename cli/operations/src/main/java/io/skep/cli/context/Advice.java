@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/** Collects the next steps of a command's failures, so that each is said once, after the last error (guarantee 17). */
+/**
+ * Collects the next steps of a command's failures, so that each step is printed once, after the last error. This serves
+ * guarantee 17 in {@code docs/architecture.md}: every failure names a next step.
+ */
 public final class Advice {
     /** The last step, unless a failure names another command to run. */
     public static final NextStep TRY_AGAIN = NextStep.manual("Run the command again.");
@@ -19,6 +22,7 @@ public final class Advice {
     /** The step for an error whose message says all there is to say. */
     public static final NextStep FIX_AND_TRY_AGAIN = NextStep.manual("Fix the error, then run the command again.");
 
+    /** The commands that print a next step after any failure, even if the failure names none. */
     private static final Set<String> ALWAYS_ADVISED = Set.of("plan", "apply", "destroy", "swarm");
 
     private final SkepCommand skep;

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * @param in the stream that answers to prompts are read from
  * @param terminal returns the output terminal, given whether {@code -no-color} was passed
  * @param components supplies the components that skep is assembled from
- * @param redactor the secrets that this run has learned, which its writers leave out
+ * @param redactor the secrets that this run has learned, which are removed from its output
  */
 public record CommandContext(
         InputStream in,
@@ -62,7 +62,7 @@ public record CommandContext(
                 new EscapingWriter(new RedactingWriter(err, redactor), colored));
     }
 
-    /** Returns a copy whose writers keep secrets, for a command whose purpose is to hand over data. */
+    /** Returns a copy whose writers do not remove secrets, for a command whose purpose is to hand over data. */
     public CommandContext withoutRedaction() {
         return withWriters(EscapingWriter.unredacted(out), EscapingWriter.unredacted(err));
     }
@@ -82,12 +82,12 @@ public record CommandContext(
      */
     public PrintWriter dataOut() {
         PrintWriter unredacted = EscapingWriter.unredacted(out);
-        return terminal.apply(false).interactiveOutput() ? unredacted : EscapingWriter.unescaped(unredacted);
+        return terminal.apply(/* noColor */ false).interactiveOutput() ? unredacted : EscapingWriter.unescaped(unredacted);
     }
 
     /** Returns the width of messages. */
     public TextWidth width() {
-        return terminal.apply(false).width();
+        return terminal.apply(/* noColor */ false).width();
     }
 
     /** Prints errors and warnings on standard error, for a command that has no reporter. */

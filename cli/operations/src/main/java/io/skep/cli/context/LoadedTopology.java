@@ -67,12 +67,13 @@ public record LoadedTopology(
                 .filter(_ -> !problems.hasErrors())
                 .map(declared -> declared.map(each -> derive(each, skep, components, reader)));
         topology.ifPresentOrElse(
-                // Skip errors about values that resources have yet to produce, because planning may supply those
-                // values.
+                // Add the evaluation's diagnostics. Skip errors about values that resources have yet to produce,
+                // because planning may supply those values.
                 found -> found.evaluation().diagnostics().stream()
                         .filter(diagnostic ->
                                 EvaluationStatus.Awaits.in(diagnostic).findAny().isEmpty())
                         .forEach(problems::add),
+                // Even an invalid topology has sensitive values, which its error messages must not show.
                 () -> new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.empty()));
         // Remove the diagnostics collected so far from the topology's evaluation, so that none is reported twice.
         List<Diagnostic> shown = problems.list();
@@ -121,7 +122,7 @@ public record LoadedTopology(
         return new LoadedTopology(
                 topology.map(found -> StoredValues.evaluate(
                         found,
-                        () -> state.get().orElseGet(() -> State.empty("", found.name())),
+                        () -> state.get().orElseGet(() -> State.empty(/* lineage= */ "", found.name())),
                         components.types(),
                         resolver)),
                 problems,
@@ -141,7 +142,7 @@ public record LoadedTopology(
         }
         Topology partial = topology.orElseThrow();
         State current = StoredValues.withCurrentData(
-                partial, state.get().orElseGet(() -> State.empty("", partial.name())), true, context.get());
+                partial, state.get().orElseGet(() -> State.empty(/* lineage= */ "", partial.name())), /* fallsBackToState= */ true, context.get());
         return withValuesOf(() -> Optional.of(current), components);
     }
 
@@ -163,7 +164,7 @@ public record LoadedTopology(
                                 + "."));
     }
 
-    /** Returns the choice of warnings that the latest evaluation of the topology makes. */
+    /** Returns the filter that hides the warnings that the topology accepts, as of its latest evaluation. */
     public WarningSelection warningSelection() {
         return new WarningSelection(reader.acceptances());
     }
@@ -197,8 +198,9 @@ public record LoadedTopology(
     public LoadedTopology withState(State state, SkepCommand skep, List<VariableInput> inputs) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
         state.resources().forEach((address, stored) -> {
-            // The state has only digests of secrets, so a resource with a secret is left out, unless it is a host or
-            // an engine. Commands then read that resource's secrets from the swarm, and hide them.
+            // Leave out a resource with a secret, because the state has only the secret's digest. Commands then read
+            // that resource's secrets from the swarm, and hide them. Hosts and engines are kept even if they have
+            // secrets.
             if (!address.isDeposed()
                     && (address.is(Kinds.HOST)
                             || address.is(Kinds.ENGINE)
@@ -266,7 +268,7 @@ public record LoadedTopology(
         if (topology.isEmpty() || !topology.get().evaluation().isComplete()) {
             return Stream.concat(problems.stream(), leftOutWarning().stream()).toList();
         }
-        State emptyState = State.empty("", topology.get().name());
+        State emptyState = State.empty(/* lineage= */ "", topology.get().name());
         List<Diagnostic> all = new ArrayList<>(problems);
         new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
                 .plan(withoutImports(topology.get()), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)

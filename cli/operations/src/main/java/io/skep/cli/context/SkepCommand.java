@@ -26,7 +26,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** One run of skep, whatever its command: the working directory, the workspace and the state. */
+/**
+ * What all commands share during one run of skep: the working directory, the workspace, the state and the providers.
+ */
 public abstract class SkepCommand {
     private final CommandContext context;
 
@@ -36,7 +38,11 @@ public abstract class SkepCommand {
     private volatile boolean changed;
     private volatile boolean stateEncrypted;
     private Optional<Providers> providers = Optional.empty();
+
+    /** Whether {@link #shortenProviderTimeout} was called. */
     private boolean impatient;
+
+    /** The variable assignment that precedes a suggested command to select this workspace, or an empty string. */
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -233,7 +239,7 @@ public abstract class SkepCommand {
         return file.startsWith(startDirectory) ? startDirectory.relativize(file) : file;
     }
 
-    /** Prints a progress message on standard error, unless a live display is open. */
+    /** Prints a progress message: through the live display if one is open, and otherwise on standard error. */
     void reportProgress(String line) {
         liveDisplay.ifPresentOrElse(display -> display.accept(line), () -> {
             context.err().println(line);
@@ -241,7 +247,10 @@ public abstract class SkepCommand {
         });
     }
 
-    /** Sets the display that redraws the terminal, and would erase a message that is printed beside it. */
+    /**
+     * Sets the live display that progress messages go through. Such a display redraws the terminal, so it would erase a
+     * message that was printed directly.
+     */
     public void setLiveDisplay(Optional<Consumer<String>> display) {
         liveDisplay = display;
     }

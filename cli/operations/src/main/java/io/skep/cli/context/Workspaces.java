@@ -25,6 +25,9 @@ public final class Workspaces {
     private final Workspace current;
     private final Optional<RemoteWorkspaces> remote;
 
+    /**
+     * A remote backend's registry of workspaces. {@code registered} has the names that it held when it was first read.
+     */
     private record RemoteWorkspaces(
             WorkspaceRegistry registry,
             SortedSet<String> registered,

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A certificate of the swarm or of the TLS resources.
+ * A certificate of the swarm or of the TLS resources, with its expiry and its problem, if it has one.
  *
  * @param id the address of its resource; for the swarm's CA, the swarm's ID
  * @param expires empty if the certificate is missing
@@ -94,6 +94,7 @@ public record CertificateHealth(
                         Problem.manual("Check that the host can reach a manager, so that its engine can renew it.")));
     }
 
+    /** Returns an error if a certificate has expired, or a warning if it expires within {@code notice}. */
     private static Optional<Problem> ending(
             String name, String title, Instant expiry, Instant now, Duration notice, List<NextStep> steps) {
         boolean expired = !expiry.isAfter(now);
@@ -115,7 +116,7 @@ public record CertificateHealth(
                 status(address, cluster.observed(address))
                         .filter(status -> !status.equals(ServerCertificate.VALID))
                         .map(status -> problem(
-                                kind == Purpose.ENGINE && !Validity.isEndingSoon(status),
+                                /* isError= */ kind == Purpose.ENGINE && !Validity.isEndingSoon(status),
                                 address.label(),
                                 describe(kind, address, status),
                                 remedies.apply())));
@@ -127,7 +128,7 @@ public record CertificateHealth(
                 CHECK,
                 Problem.Subject.of(Problem.SubjectKind.CERTIFICATE, name),
                 message,
-                "",
+                /* detail= */ "",
                 steps);
     }
 
@@ -144,7 +145,7 @@ public record CertificateHealth(
                 : Optional.empty();
     }
 
-    /** Returns whether an attribute is a certificate's status, which changes without anyone's doing. */
+    /** Returns whether an attribute is a certificate's status, which changes with time alone and so is not drift. */
     static boolean isStatus(Address address, String path) {
         return BY_RESOURCE_KIND.containsKey(address.kind()) && (path.equals(CHECK) || path.equals("tls." + CHECK));
     }
@@ -155,6 +156,8 @@ public record CertificateHealth(
             case CLIENT -> "The certificate of client " + address.name();
             default -> "The certificate authority";
         };
+        // A stored status starts either with a verb, such as "ends" or "lacks", or with a word that needs "is" or a
+        // colon before it.
         String predicate = status.matches("(ends|expired|lacks|trusts) .*")
                 ? " " + status.replaceFirst("^lacks ", "is missing ")
                 : (kind == Purpose.TLS_CA ? ": " : " is ") + status;

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The one judgement of health, which {@code status}, {@code doctor}, the metrics and the page all show. Every resource
- * that skep has finished creating is expected to work, so the cluster is never reported as healthy while a checked
- * resource is broken (guarantee 15 in {@code docs/architecture.md}).
+ * The health of a cluster. {@code status}, {@code doctor}, the metrics and the page of {@code skep ui} all show this
+ * one judgement. Every resource that skep has finished creating is expected to work, so the cluster is never reported
+ * as healthy while a checked resource is broken (guarantee 15 in {@code docs/architecture.md}).
  *
  * @param problems what needs attention, errors first
  * @param unmanagedNodes the nodes that belong to no host of the state
+ * @param drift empty while another process is changing the cluster
  */
 public record ClusterHealth(
         HealthInputs inputs,

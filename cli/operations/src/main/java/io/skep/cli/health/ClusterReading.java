@@ -23,12 +23,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Everything that the judgement of health reads from the hosts and the managers at one moment.
+ * Everything that was read from the hosts and the managers at one moment, for {@link ClusterHealth} to judge.
  *
  * @param state the state that was refreshed
+ * @param probes what each host itself reports, by the host's address
  * @param swarm empty if there is no swarm, or no manager responded
  * @param swarmError why no manager responded
  * @param outageSteps the next steps to take if no manager responded
+ * @param unprotectedData the problems of data that is less safe than a declared volume suggests
  */
 public record ClusterReading(
         State state,

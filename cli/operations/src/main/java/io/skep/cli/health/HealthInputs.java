@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What health is judged from. A command reads all of it at once. The page reads the state and the swarm more often than
- * the hosts, so they may be newer than {@code cluster}.
+ * The inputs from which {@link ClusterHealth} is judged. A command such as {@code status} reads them all at once.
+ * {@code skep ui} reads the state and the swarm more often than the hosts, so there {@code state} and {@code swarm} may
+ * be newer than {@code cluster}.
  *
  * @param operation the operation of another process that holds the state lock
  * @param cluster empty until the hosts have been read
  * @param swarm the last report of a manager; it is outdated if there is a {@code swarmError}
+ * @param swarmError why no manager responded to the latest read
  * @param findings the results of the checks that only {@code doctor} runs
  */
 public record HealthInputs(
@@ -32,7 +34,7 @@ public record HealthInputs(
         List<Problem> findings,
         Instant now) {
 
-    /** Returns the inputs of a command. */
+    /** Returns the inputs of a command that has read everything at once. */
     public static HealthInputs of(
             ClusterReading cluster, Optional<RunningOperation> operation, List<Problem> findings) {
         return new HealthInputs(
@@ -90,6 +92,7 @@ public record HealthInputs(
                                 membership.isLocked() || membership.cluster().isAutolocked());
     }
 
+    /** Returns whether a resource is in the state, and is neither being created nor being destroyed. */
     static boolean isCreated(State state, Address address) {
         return state.resource(address)
                 .filter(stored ->

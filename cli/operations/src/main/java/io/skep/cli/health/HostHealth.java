@@ -29,7 +29,7 @@ public record HostHealth(
 
     private record Verdict(HostCondition condition, String detail) {
         Verdict(HostCondition condition) {
-            this(condition, "");
+            this(condition, /* detail= */ "");
         }
     }
 
@@ -56,6 +56,7 @@ public record HostHealth(
         return Problem.Subject.ofHost(name, address);
     }
 
+    /** Judges a host by its first fault, looking at the machine, then its engine, and then its node. */
     private static Verdict judge(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
         boolean pending = Stream.of(host, host.engine(), host.node()).anyMatch(inputs::isPending);
         if (pending && inputs.isChanging()) {
@@ -84,11 +85,18 @@ public record HostHealth(
                 : Optional.of(new Verdict(HostCondition.ENGINE_STOPPED)).filter(_ -> isNot(engine, "running"));
     }
 
+    /**
+     * Returns what is wrong with a host's node, from the refresh, the engine's own view and the managers' report.
+     *
+     * @param node the managers' report; empty if it does not list the node, or is outdated
+     */
     private static Optional<Verdict> nodeFault(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
         Optional<Observed> observed = inputs.observed(host.node());
         Optional<Membership> own = observed.flatMap(_ -> inputs.probe(host)).flatMap(HostProbe::membership);
         String error = own.map(membership -> membership.error().strip()).orElse("");
         String detail = error.isEmpty() ? "" : "its engine reports: " + error;
+        // A host that was away while the swarm was recovered or restored can return with a leader of its own, and so
+        // form a second swarm.
         if (observed.filter(entry -> entry instanceof Observed.Present(Entries values, Entries _)
                         && ObservedNode.of(values).secondSwarm())
                 .isPresent()) {
@@ -125,6 +133,7 @@ public record HostHealth(
         };
     }
 
+    /** Returns whether a resource is absent, or exists with this boolean attribute set to false. */
     private static boolean isNot(Observed observed, String attribute) {
         return observed instanceof Observed.Absent
                 || (observed instanceof Observed.Present present

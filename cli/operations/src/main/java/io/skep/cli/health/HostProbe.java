@@ -21,9 +21,10 @@ import java.util.Optional;
  * What a host itself reports, beyond its refresh.
  *
  * @param unreachable why the host does not respond, although its driver reports it as running. The generic driver
- *     always does.
+ *     reports every host as running.
  * @param membership its engine's own view of the swarm; empty unless it is a node whose engine runs
- * @param networking the fault of its container networking
+ * @param networking what is wrong with its container networking, if anything
+ * @param legacy its containers of a legacy swarm
  */
 public record HostProbe(
         Address host,
@@ -33,7 +34,7 @@ public record HostProbe(
         List<LegacyStatus> legacy) {
 
     static HostProbe read(State state, ReadContext context, Address host) throws InterruptedException {
-        // Querying a stopped engine would start it.
+        // Do not query an engine that is stopped, because the query would start it.
         if (!isEngineRunning(context, host)) {
             return new HostProbe(
                     host, whyUnreachable(state, context, host), Optional.empty(), Optional.empty(), List.of());
@@ -57,6 +58,10 @@ public record HostProbe(
         }
     }
 
+    /**
+     * Tests the connection to a host whose engine is not known to run, and returns the error if that fails. No test is
+     * needed if the refresh reached the engine's host, or if the host is missing, stopped or unfinished.
+     */
     private static Optional<String> whyUnreachable(State state, ReadContext context, Address host)
             throws InterruptedException {
         Address engine = host.engine();

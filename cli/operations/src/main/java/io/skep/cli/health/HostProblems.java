@@ -74,7 +74,7 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
                     "legacy",
                     host.subject(),
                     "legacy swarm container " + name + " is not running",
-                    "",
+                    /* detail= */ "",
                     container.managed()
                             ? remedies.apply()
                             : List.of(new NextStep.RunOnHost(

@@ -15,15 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the next steps that depend on the whole cluster. Most commands refuse while no manager responds, so the steps
- * that bring the swarm back then come first.
+ * Chooses the next steps for a health problem, in cases where they depend on the rest of the cluster. For example, most
+ * commands refuse to run while no manager responds. The advice is then to bring the swarm back first.
  */
 record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
 
     private static final List<NextStep> APPLY = List.of(NextStep.skep("apply"));
     private static final NextStep RECOVER = NextStep.skep("swarm", "recover");
 
-    /** Returns an apply or, while that would refuse, the steps that bring the swarm back. */
+    /**
+     * Returns {@code skep apply}. While no manager responds, apply would refuse, so returns the steps that bring the
+     * swarm back instead.
+     */
     List<NextStep> apply() {
         return inputs.swarmError().isPresent() ? restoreSwarm() : APPLY;
     }
@@ -47,7 +50,10 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
         };
     }
 
-    /** Returns the steps that restart an engine, after a warning if that locks a manager. */
+    /**
+     * Returns the given steps, which restart an engine. If the restart would lock a manager, a step that saves the
+     * unlock key comes first.
+     */
     List<NextStep> beforeRestart(HostHealth host, List<NextStep> restart) {
         return isManager(host) && inputs.isAutolocked()
                 ? manual(
@@ -56,6 +62,10 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
                 : restart;
     }
 
+    /**
+     * Returns the steps that bring back a swarm in which no manager responds. If managers or their engines are merely
+     * stopped, the steps start them. Otherwise they are the steps that came with the failed read of the swarm.
+     */
     private List<NextStep> restoreSwarm() {
         List<HostHealth> managers = hosts.stream().filter(this::isManager).toList();
         List<NextStep> steps =
@@ -68,13 +78,16 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
         }
         List<NextStep> advised =
                 inputs.cluster().map(ClusterReading::outageSteps).orElse(List.of());
-        // Docker cannot force a new cluster on an autolocked manager.
+        // Do not suggest `skep swarm recover` for an autolocked swarm. It forces a new cluster, which Docker cannot do
+        // on an autolocked manager.
         return advised.isEmpty() || (advised.contains(RECOVER) && inputs.isAutolocked())
                 ? manual("Bring a quorum of the managers back online.")
                 : advised;
     }
 
-    /** Starts all stopped hosts together, because a manager may need the others for a quorum. */
+    /**
+     * Returns one command that starts all stopped hosts together, because a manager may need the others for a quorum.
+     */
     private List<NextStep> start() {
         List<HostHealth> stopped = in(hosts, HostCondition.STOPPED);
         Stream<String> arguments = stopped.size() > 1 && stopped.size() == hosts.size()
@@ -86,7 +99,10 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
                         Stream.concat(Stream.of("start"), arguments).toList()));
     }
 
-    /** Returns how a command names a host: by its label, unless another host answers to that too. */
+    /**
+     * Returns the argument that names a host in a command. That is its label, or its full address if another host has
+     * the same text as its name or label.
+     */
     private String argument(HostHealth host) {
         String label = host.address().label();
         return hosts.stream()

@@ -80,6 +80,7 @@ public enum ServiceCondition {
         return !predicate.isEmpty();
     }
 
+    /** Returns the warning for a service, with its details and next steps, or empty if its condition is no problem. */
     static Optional<Problem> problemOf(ServiceStatus service) {
         ServiceCondition condition = of(service);
         TaskFailures failures = service.failures();

@@ -32,9 +32,10 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                         "expiry",
                         Subject.TOPOLOGY,
                         "The topology has expired, so `skep destroy -expired` destroys it",
-                        "",
+                        /* detail= */ "",
                         manual("To keep it, raise expires_after.", remedies.apply()))));
         inputs.operation().flatMap(this::abandoned).ifPresent(problems::add);
+        // Unfinished changes and drift are expected while another process changes the cluster.
         if (inputs.isChanging()) {
             return problems;
         }
@@ -76,7 +77,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                                 NextStep.manual("Fix the cause, or restore the values of the last good release. If"
                                         + " its tag has moved, write its digest after the tag."),
                                 NextStep.skep("apply"))))
-                .orElseGet(() -> Problem.error("apply", Subject.of(address), message, "", remedies.apply()));
+                .orElseGet(() -> Problem.error("apply", Subject.of(address), message, /* detail= */ "", remedies.apply()));
     }
 
     /**
@@ -100,6 +101,10 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                 .findFirst();
     }
 
+    /**
+     * Reports an operation that holds the lock but has stopped sending heartbeats or was killed. A killed operation is
+     * reported only if it had begun to make changes.
+     */
     private Optional<Problem> abandoned(RunningOperation operation) {
         String detail = "it was started by " + operation.who();
         return switch (operation.health()) {
@@ -144,7 +149,12 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                         : remedies.apply());
     }
 
-    /** Reports a resource that another party has replaced, or one that could not be read for no known reason. */
+    /**
+     * Reports a resource that another party has replaced, or one that could not be read.
+     *
+     * @param explained whether another problem already explains why resources are unreadable, so that they are not
+     *     reported
+     */
     private Optional<Problem> unknown(Address address, boolean explained) {
         return inputs.cluster().flatMap(cluster -> switch (cluster.observed(address)) {
             case Observed.Foreign foreign ->

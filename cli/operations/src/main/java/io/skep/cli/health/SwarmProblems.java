@@ -31,7 +31,8 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
                         Problem.error("swarm", Subject.SWARM, "The swarm does not respond", error, remedies.apply())));
         inputs.currentSwarm().ifPresent(swarm -> {
             quorum(swarm).ifPresent(problems::add);
-            // A joining node reaches the managers before its ID reaches the journal.
+            // During an apply, the managers list a joining node before skep has recorded its ID, so the node would
+            // wrongly be reported as unmanaged.
             if (!inputs.isChanging()) {
                 unmanagedNodes.forEach(node -> problems.add(unmanaged(node)));
             }
@@ -74,7 +75,7 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
                 new Subject(SubjectKind.NODE, node.hostname(), node.id()),
                 "Node " + node.hostname() + " (" + node.id() + ", " + node.state()
                         + ") is in the swarm but is not managed by skep",
-                "",
+                /* detail= */ "",
                 manual(
                         node.isUp()
                                 ? "To manage it, add its host to the topology and import it."
@@ -115,7 +116,7 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
                 Subject.of(SubjectKind.NETWORK, subnet.network()),
                 "Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + subnet.percentUsed()
                         + "% full",
-                "",
+                /* detail= */ "",
                 manual("Give the network a larger subnet in the topology.", remedies.apply()));
     }
 }

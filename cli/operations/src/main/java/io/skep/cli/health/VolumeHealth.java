@@ -25,9 +25,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A declared volume and its backups.
+ * The health of a declared volume and of its backups.
  *
  * @param host the host that has the data, or else the one that had it last
+ * @param backups the timer that takes backups; empty if the volume has no backups
+ * @param drills the timer that tests a restore; empty if the volume has no drill
  */
 public record VolumeHealth(
         Address address,
@@ -119,6 +121,7 @@ public record VolumeHealth(
         return problems;
     }
 
+    /** Reports a volume that no task can use. If the volume's host is broken, the advice starts with that host. */
     private Problem inactive(Subject subject, Remedies remedies) {
         String message = "Volume " + name + " is " + statusWord();
         return switch (status) {

@@ -25,7 +25,7 @@ final class DrainOrder {
     /**
      * Returns the batches in the order in which they are drained.
      *
-     * @param onlyNode whether the swarm has only one node; that node is not drained for a restart
+     * @param onlyNode whether the swarm has only one node, which is not drained for a restart
      */
     static List<List<Drain>> of(PlanIndex index, boolean onlyNode) {
         List<List<Drain>> batches = new ArrayList<>();

@@ -15,7 +15,8 @@ import java.util.List;
 /**
  * Something that a plan destroys and that applying the previous topology would not bring back.
  *
- * @param address the destroyed resource, or for {@link LossKind#LOCAL_VOLUMES} the service that mounts the volumes
+ * @param address the destroyed resource. For local or anonymous volumes, it is the service that mounts them. For
+ *     containers and unmanaged volumes, it is their host.
  * @param volumes the names of the local volumes, and the paths of the bind mounts
  */
 public record PermanentLoss(Address address, LossKind kind, List<String> volumes) {
@@ -34,8 +35,8 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
             effects.on(subject, Effect.ErasesData.class)
                     .forEach(loss -> losses.add(new PermanentLoss(subject, loss.kind(), List.of())));
         }
-        // A retired volume counts as lost although its host keeps an old copy of the data. Otherwise a policy that
-        // forbids losing volumes would let the plan pass.
+        // A declared volume that the plan removes counts as lost, even if its host keeps an old copy of the data.
+        // Otherwise a policy that forbids losing volumes would let the plan pass.
         for (Address volume : effects.subjects(Effect.RetiresData.class)) {
             losses.add(new PermanentLoss(volume, LossKind.VOLUME, List.of()));
         }

@@ -20,16 +20,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What applying a plan does to a running cluster, derived from the effects of the plan's steps, their order and its forecast
- * for the services. For a plan that was saved without a forecast, one is made from its changes.
+ * What applying a plan does to a running cluster. It is derived from the effects and the order of the plan's steps, and
+ * from the plan's forecasts: the predictions that were stored in the plan when it was made. If a saved plan has no
+ * forecast for the services, one is derived from its changes.
  *
  * @param drains the drained nodes in batches; the nodes of one batch may be out of service together
  * @param undrainedRestarts the hosts whose engine stops although no step drains it
  * @param restartCauses why an engine restarts, by its host's address, if a change of the engine is the cause
- * @param hosts the hosts on which the plan reaches things that are not its resources, or may do so
+ * @param hosts the hosts on which the plan may affect things that skep does not manage, such as standalone containers
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
+ * @param volumes the declared volumes that are moved or restored
  * @param providerUpdates the resources that a provider changes in place, with effects that skep cannot know
- * @param hiddenImages the hosts whose engine may start without the images that it has
+ * @param hiddenImages the hosts whose engine may no longer see its existing images after the change
+ * @param closedPorts the ports in use that a firewall change closes
+ * @param waysBack where the data of each removed or replaced volume can be recovered from
+ * @param doomedSnapshots the snapshots that the next backup removes, because the plan shortens {@code keep}
  */
 public record PlanImpact(
         List<List<Drain>> drains,

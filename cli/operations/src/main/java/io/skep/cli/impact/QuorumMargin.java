@@ -33,7 +33,11 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         }
     }
 
-    /** Replays the steps in the plan's order. One order is enough, because the rules put managers in sequence. */
+    /**
+     * Computes the margin by replaying the plan's steps in order. An apply may run steps concurrently, but replaying
+     * one order is enough, because the planner never lets steps on different managers overlap. Returns empty if there
+     * are no managers yet, or if the plan does not cover all of them.
+     */
     static Optional<QuorumMargin> of(PlanIndex index) {
         Set<Address> managers = index.addresses(Kinds.NODE).stream()
                 .filter(node -> NodeSpec.of(index.before(node)).isManager())
@@ -59,7 +63,8 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                 result =
                         new QuorumMargin(before, now, Optional.of(planned.step().title()));
             }
-            // Without a step that waits for the node, it counts as back when the change that took it down is complete.
+            // A plan may have no step that waits for the node to return. The node then counts as back once the change
+            // that took it down is complete.
             boolean changesEngine = interrupted.isPresent() || address.is(Kinds.HOST) || address.is(Kinds.ENGINE);
             if (planned.completesChange() && changesEngine && !isDown(index, node)) {
                 down.remove(node);
@@ -96,7 +101,9 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                         .allMatch(engine -> index.covers(engine.node()));
     }
 
-    /** Returns whether the address is a host or an engine that is stopped before the apply, which starts it again. */
+    /**
+     * Returns whether the address is a host or an engine that is stopped before the apply. The apply starts it again.
+     */
     private static boolean isStopped(PlanIndex index, Address address) {
         return address.is(Kinds.HOST)
                 ? !HostOutputs.of(index.before(address)).ready().orElse(true)

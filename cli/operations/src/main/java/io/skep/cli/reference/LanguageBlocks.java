@@ -16,11 +16,15 @@ import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.Acceptance;
 import java.util.List;
 
-/** Describes the blocks that the language itself defines. Their readers work on syntax, and have no schema to export. */
+/**
+ * The schemas of the blocks that the language itself defines, for {@code skep explain}, {@code skep schema} and the
+ * language server. They are written out here because the readers of these blocks work directly on the syntax tree, and
+ * have no schemas of their own.
+ */
 public final class LanguageBlocks {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type TEXTS = new Type.ListOf(TEXT, true);
+    private static final Type TEXTS = new Type.ListOf(TEXT, /* ordered= */ true);
     private static final Type BOOL = new Type.Bool();
     private static final Type ANY = new Type.Anything();
 
@@ -33,12 +37,12 @@ public final class LanguageBlocks {
 
     private static final Attribute ACCEPT_WARNINGS = optional(
             Acceptance.ARGUMENT,
-            new Type.MapOf(TEXT, false),
+            new Type.MapOf(TEXT, /* shared= */ false),
             "The reason for each warning that is not to be shown, by the warning's ID.");
 
     /** The arguments that every resource block and module takes. */
     public static final List<Attribute> META_ARGUMENTS = List.of(
-            optional("count", new Type.Number(true), "The number of instances."),
+            optional("count", new Type.Number(/* whole= */ true), "The number of instances."),
             FOR_EACH,
             DEPENDS_ON,
             ACCEPT_WARNINGS);
@@ -56,8 +60,8 @@ public final class LanguageBlocks {
                             "replace_triggered_by",
                             TEXTS,
                             "Resources or attributes whose change replaces this resource."))
-            .withBlock("precondition", false, true, CONDITION)
-            .withBlock("postcondition", false, true, CONDITION);
+            .withBlock("precondition", /* required= */ false, /* repeated= */ true, CONDITION)
+            .withBlock("postcondition", /* required= */ false, /* repeated= */ true, CONDITION);
 
     public static final Schema DYNAMIC = Schema.of(
             required("for_each", ANY, "A list, set or map. Generates one block for each element."),
@@ -70,7 +74,7 @@ public final class LanguageBlocks {
                     DESCRIPTION,
                     SENSITIVE,
                     defaulted("nullable", BOOL, Values.bool(true), "Whether the value may be null."))
-            .withBlock("validation", false, true, CONDITION);
+            .withBlock("validation", /* required= */ false, /* repeated= */ true, CONDITION);
 
     public static final Schema OUTPUT = Schema.of(
                     required("value", ANY, "The value."),
@@ -78,7 +82,7 @@ public final class LanguageBlocks {
                     DESCRIPTION,
                     SENSITIVE,
                     DEPENDS_ON)
-            .withBlock("precondition", false, true, CONDITION);
+            .withBlock("precondition", /* required= */ false, /* repeated= */ true, CONDITION);
 
     public static final Schema MODULE = Schema.of(
                     required("source", TEXT, "The module's directory, Git URL or address in a registry."),
@@ -93,16 +97,14 @@ public final class LanguageBlocks {
                     Values.text("mandatory"),
                     "Whether a violation stops the plan or only warns.")));
 
-    public static final Schema CHECK = Schema.EMPTY.withBlock("assert", true, true, CONDITION);
+    public static final Schema CHECK = Schema.EMPTY.withBlock("assert", /* required= */ true, /* repeated= */ true, CONDITION);
 
     public static final Schema MOVED =
             Schema.of(required("from", TEXT, "The previous address."), required("to", TEXT, "The new address."));
 
     public static final Schema REMOVED = Schema.of(required("from", TEXT, "The address that leaves the topology."))
             .withBlock(
-                    "lifecycle",
-                    false,
-                    false,
+                    "lifecycle", /* required= */ false, /* repeated= */ false,
                     Schema.of(required("destroy", BOOL, "Whether to destroy the resource, or only forget it.")));
 
     public static final Schema IMPORT = Schema.of(
@@ -160,11 +162,9 @@ public final class LanguageBlocks {
     /** Returns the schema of the {@code skep} block. */
     public static Schema settings(List<BackendType> backends) {
         Schema state = Schema.EMPTY.withBlock(
-                "encryption",
-                false,
-                false,
+                "encryption", /* required= */ false, /* repeated= */ false,
                 KEY.withAttributes(List.of(optional("enforced", BOOL, "Whether to fail if there is no key.")))
-                        .withBlock("fallback", false, true, KEY));
+                        .withBlock("fallback", /* required= */ false, /* repeated= */ true, KEY));
         for (BackendType backend : backends) {
             String meaning = "A setting of the " + backend.name() + " backend. See docs/guides/state.md.";
             List<Attribute> attributes = backend.attributes().stream()
@@ -173,7 +173,7 @@ public final class LanguageBlocks {
                             ? required(name, TEXT, meaning)
                             : optional(name, TEXT, meaning))
                     .toList();
-            state = state.withBlock(backend.name(), false, false, Schema.EMPTY.withAttributes(attributes));
+            state = state.withBlock(backend.name(), /* required= */ false, /* repeated= */ false, Schema.EMPTY.withAttributes(attributes));
         }
         return Schema.of(
                         optional("name", TEXT, "The topology's name. Default: the name of its directory."),
@@ -186,6 +186,6 @@ public final class LanguageBlocks {
                                 BOOL,
                                 "Whether to read the directory's .tf and .tfvars files and TF_VAR_name too. Default: false."),
                         ACCEPT_WARNINGS)
-                .withBlock("state", false, false, state);
+                .withBlock("state", /* required= */ false, /* repeated= */ false, state);
     }
 }

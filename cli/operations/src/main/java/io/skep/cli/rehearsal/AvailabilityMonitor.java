@@ -48,8 +48,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Samples the copy's services and managers while the change is applied: around every step, and on lab hosts several
- * times a second. Thread-safe.
+ * Measures how far services and the quorum drop during {@code skep rehearse}, which applies a change to a throwaway
+ * copy of the cluster. Simulated hosts are sampled after every step, and lab hosts several times a second. Thread-safe.
  */
 final class AvailabilityMonitor implements EventListener, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -57,10 +57,19 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
 
     private final OperationContext copy;
     private final Ownership ownership;
+
+    /** The monitor's own connections to lab hosts. Empty if the hosts are simulated. */
     private final Optional<HostConnections> ownConnections;
+
+    /** The resources that have a step that takes an engine down. */
     private final Set<Address> restarted;
+
+    /** The hosts whose engine a running step may have taken down, by step ID. They count as down for the quorum. */
     private final Map<String, Address> restartingByStep = new ConcurrentHashMap<>();
+
+    /** Whether {@link #outputs} must be loaded from the state again, because a step has ended. */
     private final AtomicBoolean stateChanged = new AtomicBoolean(true);
+    // The number of running tasks by service name: at the first sample, at its lowest, and at the latest sample.
     private final SortedMap<String, Long> before = new TreeMap<>();
     private final SortedMap<String, Long> lowest = new TreeMap<>();
     private final SortedMap<String, Long> latest = new TreeMap<>();
@@ -72,11 +81,14 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
             new AtomicReference<>(Optional.empty());
     private volatile boolean tasksMissing;
     private volatile boolean stopping;
+
+    /** The exception that ended the polling thread, which {@link #finish} throws. */
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
     AvailabilityMonitor(OperationContext copy, Plan plan, boolean simulated) {
         this.ownership = new Ownership(plan.topology(), plan.lineage());
-        // A read on the apply's own connections could start an engine that a step has stopped.
+        // Use separate connections that only watch. A read on the apply's connections could start an engine that a step
+        // has stopped.
         this.ownConnections = simulated ? Optional.empty() : Optional.of(new SshHostConnections());
         ownConnections.ifPresent(HostConnections::watch);
         this.copy = new OperationContext(
@@ -114,7 +126,10 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         }
     }
 
-    /** Gives missing tasks on lab hosts time to start. Swarm can report a rollback as complete before they run. */
+    /**
+     * Waits a while for missing tasks on lab hosts to start, because Swarm can report a rollback as complete before its
+     * tasks run.
+     */
     void awaitMissingTasks(BooleanSupplier interrupted) throws InterruptedException {
         if (ownConnections.isEmpty()) {
             return;
@@ -137,7 +152,10 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         readTaskErrors();
     }
 
-    /** Reads the task history, because a service's status no longer shows a failure once the service is rolled back. */
+    /**
+     * Records each service's latest task error. It reads the task history, because a service's status no longer shows a
+     * failure once the service is rolled back.
+     */
     private synchronized void readTaskErrors() throws InterruptedException {
         if (!(Managers.find(readContext()) instanceof Managers.SearchResult.Reached reached)) {
             return;
@@ -163,7 +181,8 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
             case Event.StepStarted(String id, Step step) -> {
                 if (restarted.contains(step.address())) {
                     restartingByStep.put(id, step.address().host());
-                    // A restart can be over before a sample or the other managers notice it.
+                    // Count the host as down right away, because a restart can be over before a sample or the other
+                    // managers notice it.
                     recordQuorum(NodeStatus::reachable);
                 }
             }
@@ -205,7 +224,10 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         }
     }
 
-    /** Returns whether a manager responded. */
+    /**
+     * Records the current task counts and quorum, and returns whether a manager reported the swarm's status. If none
+     * did, records only the quorum, by asking each manager whether it is up.
+     */
     private synchronized boolean sample() throws InterruptedException {
         ReadContext context = readContext();
         Optional<SwarmStatus> status = readStatus(context);
@@ -249,6 +271,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         }
     }
 
+    /** Counts the managers that are up and not restarting, and keeps the count if its margin is the lowest so far. */
     private void recordQuorum(Predicate<NodeStatus> isUp) {
         List<NodeStatus> current = managers;
         if (current.isEmpty()) {

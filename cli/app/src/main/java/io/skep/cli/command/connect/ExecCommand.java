@@ -73,15 +73,16 @@ public final class ExecCommand extends TopologyCommand {
             throw new UserError(
                     "-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
         }
-        if (service == null && all == !hostNames.isEmpty()) {
+        boolean selectsHostsInOneWay = all ? hostNames.isEmpty() : !hostNames.isEmpty();
+        if (service == null && !selectsHostsInOneWay) {
             throw new UserError("Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
         int exitCode = SwarmQuery.run(
                 options,
                 (session, access) ->
                         service == null ? runOnHosts(session, access) : runInTask(session, access, service));
-        // Without -stdin, piped input only gets a note. It may be meant for a shell loop such as `while read` that runs
-        // skep, so skep must neither consume the input nor fail.
+        // If input is piped but -stdin is not set, only print a note. skep may be running inside a shell loop such as
+        // `while read`, which owns that input, so skep must neither consume the input nor fail.
         if (!stdin && hasPipedInput()) {
             skep().context().err().println("The command did not get skep's standard input. To pass it on, add -stdin.");
         }
@@ -90,7 +91,7 @@ public final class ExecCommand extends TopologyCommand {
 
     private boolean hasPipedInput() {
         try {
-            return !skep().context().terminal().apply(true).interactiveInput()
+            return !skep().context().terminal().apply(/* noColor */ true).interactiveInput()
                     && skep().context().in().available() > 0;
         } catch (IOException _) {
             // A closed standard input has nothing to lose.
@@ -159,7 +160,8 @@ public final class ExecCommand extends TopologyCommand {
         SortedSet<Address> hostFilter = hostNames.isEmpty() ? new TreeSet<>() : selectHosts(access);
         return new TaskFilter(new TreeSet<>(List.of(name)), hostFilter)
                 .apply(listing.tasks()).stream()
-                        // The tasks of a node that is down are still listed as running, but are no longer meant to.
+                        // Skip the tasks of a node that is down. Swarm still lists them as running, although it wants
+                        // them stopped.
                         .filter(task -> task.isRunning() && !task.isUnwanted())
                         .filter(task -> !task.containerId().isEmpty())
                         .findFirst()

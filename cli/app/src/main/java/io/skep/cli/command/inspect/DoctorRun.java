@@ -45,7 +45,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The results of the checks that only {@code skep doctor} runs. Hosts that do not exist yet are skipped. */
+/**
+ * The results of the checks that only {@code skep doctor} runs. Hosts that do not exist yet are skipped.
+ *
+ * @param view renders what was inspected and measured
+ * @param displayNames how the output names each host, by the host's name
+ */
 record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, Map<String, String> displayNames) {
 
     /** Inspects every existing host, then probes the ports and the latency between the hosts if requested. */
@@ -62,6 +67,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
         HostChecks checks = requirements.checks();
         RequiredRegistries registries = new RequiredRegistries(
                 context, topology.resources(), new DeclaredPlacement(topology.resources())::mayRunOn);
+        // The hosts on which the DNS check left out some registries.
         Set<String> partlyResolved = new HashSet<>();
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
         List<Problem> findings = new ArrayList<>();
@@ -79,7 +85,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 ReadOnlyConnection connection = context.connectReadOnly(host);
                 HostInspection inspection = HostInspector.inspect(
                         connection,
-                        "",
+                        /* dataRoot= */ "",
                         registries.of(host),
                         session.skep().context().clock()::now);
                 inspections.put(name, inspection);
@@ -112,6 +118,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                         "Fix the connection. All other checks of this host were skipped"));
             }
         }
+        // The remaining checks involve several hosts.
         findings.addAll(checks.compareHosts(inspections));
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1
@@ -128,7 +135,10 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 displayNames);
     }
 
-    /** Returns nothing without a working swarm. Other checks report a swarm that is broken. */
+    /**
+     * Reads the swarm's overlay networks. Returns empty if there is no working swarm, which other checks report. If the
+     * read fails, adds a warning to {@code findings} and returns empty too.
+     */
     private static Optional<NetworkFit> readOverlays(ReadContext context, List<Problem> findings)
             throws InterruptedException {
         if (!(context.observed(Cluster.ADDRESS) instanceof Observed.Present)
@@ -140,16 +150,18 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                     NetworkFit.read(manager.engine(), manager.membership().cluster()));
         } catch (RemoteException e) {
             findings.add(Problem.warning(
-                    "mtu", "", "the overlay networks were not checked: " + e.getMessage(), "Run `skep doctor` again"));
+                    "mtu", /* host= */ "", "the overlay networks were not checked: " + e.getMessage(), "Run `skep doctor` again"));
             return Optional.empty();
         }
     }
 
+    /** Returns a warning for each overlay network whose MTU or subnet does not work on the node's host. */
     private static List<Problem> checkFit(
             ReadContext context, NetworkFit overlays, Resource node, String name, HostInspection inspection)
             throws RemoteException, InterruptedException {
         Address host = node.address().host();
         HostLinks network = HostLinks.read(context, host);
+        // The address that carries the node's overlay traffic, or an empty string if it is not known.
         String address = NodeSpec.of(node.spec())
                 .dataPathAddr()
                 .known()

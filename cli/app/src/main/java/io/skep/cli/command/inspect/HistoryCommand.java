@@ -57,6 +57,7 @@ public final class HistoryCommand extends ChildCommand {
         RunHistory history = store.history();
         RunHistory.Listing listing =
                 serial == null ? history.newest(limit == 0 ? Integer.MAX_VALUE : limit) : history.find(serial);
+        // Each warning is about a record that could not be read. If no record could be read, that is an error.
         if (listing.runs().isEmpty() && !listing.warnings().isEmpty()) {
             throw new UserError(listing.warnings().getFirst());
         } else if (listing.runs().isEmpty() && serial != null) {

@@ -97,6 +97,7 @@ public final class LogsCommand extends TopologyCommand {
     private record JsonOutput(PrintWriter out) implements ServiceLogs.LogListener {
         @Override
         public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
+            // The name has the form TASK@HOST. The host may be missing.
             String[] parts = name.split("@", 2);
             emit(JsonWriter.object()
                     .with("type", "log")
@@ -126,6 +127,7 @@ public final class LogsCommand extends TopologyCommand {
             if (value.contains("T")) {
                 return OffsetDateTime.parse(value).toInstant();
             }
+            // Convert to ISO 8601, which has a T between the days and the rest: 2d1h becomes P2DT1H.
             String text = value.toUpperCase(Locale.ROOT);
             int daysEnd = text.indexOf('D') + 1;
             Duration ago = Duration.parse(

@@ -79,11 +79,13 @@ public final class OutputCommand extends ChildCommand {
                             .resolve(value))
                     : value;
         } catch (UserError _) {
-            return value; // It needs a sensitive variable too.
+            return value; // The value also depends on a sensitive variable, which the state does not hold.
         }
     }
 
     private void print(String outputName, Value stored) {
+        // Only -raw and -json reveal a stored secret. A value that is still masked afterward is a secret of which the
+        // state has only a digest.
         Value value = raw || json ? revealIfStored(stored) : stored;
         if ((raw || json) && value instanceof Value.Masked) {
             throw new UserError(
@@ -103,7 +105,9 @@ public final class OutputCommand extends ChildCommand {
                                             + " For a list or map, run `skep output -json " + outputName + "`.")));
             out().flush();
         } else {
-            (value.equals(stored) ? out() : skep().context().dataOut())
+            // out() removes secrets, so a revealed value must go to dataOut().
+            boolean wasRevealed = !value.equals(stored);
+            (wasRevealed ? skep().context().dataOut() : out())
                     .println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
         }
     }

@@ -78,6 +78,7 @@ public final class ShowCommand extends ChildCommand {
         return ExitCode.SUCCESS.number();
     }
 
+    /** Rejects the arguments that conflict with {@code -html} or {@code -markdown}, the two formats for reviewers. */
     private void checkReviewFlags() {
         String flag = html ? "-html" : "-markdown";
         if (json || (html && markdown)) {
@@ -94,7 +95,7 @@ public final class ShowCommand extends ChildCommand {
 
     private String renderState(Optional<State> state) {
         if (json) {
-            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(() -> State.empty("", "")));
+            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         }
         return state.map(current -> StateView.render(current, style())).orElse("No state exists yet.");
     }
@@ -103,11 +104,12 @@ public final class ShowCommand extends ChildCommand {
         Components components = skep().context().components().get();
         Plan plan = skep().readPlan(planFile);
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
+        // The state that the plan was made from. Empty if the state has changed since.
         Optional<State> prior = sameLineage
                 .filter(current -> current.serial() == plan.serial())
                 .map(current -> ExposedSecrets.marked(current, plan));
-        // The cost also covers hosts that the plan does not change. Applying the plan does not affect their cost, so
-        // they can be read from any state of the same lineage, even one with a different serial.
+        // The cost also covers hosts that the plan does not change, and those are read from the state. Their cost is
+        // the same before and after the apply, so any state of the plan's lineage will do, whatever its serial.
         Optional<FleetCost> cost = Optional.ofNullable(prices)
                 .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep().directory(), priceFile)));
         if (json) {
@@ -125,7 +127,7 @@ public final class ShowCommand extends ChildCommand {
                 + cost.map(fleetCost -> CostView.render(fleetCost, style()).strip() + "\n\n")
                         .orElse("")
                 + PlanConclusion.render(
-                        plan, view.planDetail(), new DiagnosticsView(style(), width.columns(), false), width);
+                        plan, view.planDetail(), new DiagnosticsView(style(), width.columns(), /* compact= */ false), width);
     }
 
     private AnsiStyle style() {

@@ -49,8 +49,8 @@ public final class ActivateCommand extends TopologyCommand {
         try {
             DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> inactive = operations.nodesToChange("active", context);
-            // Include a node that is already active if it has a hook to run on its return. An earlier run may have
-            // activated the node and then failed in that hook, so the hook must run again.
+            // Also include a node that is already active, if the topology has a hook for its return to service. An
+            // earlier run may have activated the node and then failed in that hook, so the hook must run again.
             List<Address> nodes = operations.selected().keySet().stream()
                     .filter(node -> inactive.contains(node)
                             || !Hooks.of(topology)

@@ -94,6 +94,7 @@ public final class DrainCommand extends TopologyCommand {
         }
     }
 
+    /** Reconstructs the command line, so that messages can tell the user how to resume. */
     private NextStep resume() {
         List<String> arguments = new ArrayList<>(hosts);
         if (surge != null) {

@@ -80,8 +80,8 @@ enum PowerAction {
                 case KILL -> all ? steps.stopAll(hosts, Power.KILLED) : steps.stop(hosts, Power.KILLED);
                 case SAVE -> all ? steps.stopAll(hosts, Power.SAVED) : steps.stop(hosts, Power.SAVED);
                 case START -> steps.start(hosts);
-                case RESTART -> steps.restart(hosts, false);
-                case FORCED_RESTART -> steps.restart(hosts, true);
+                case RESTART -> steps.restart(hosts, /* force= */ false);
+                case FORCED_RESTART -> steps.restart(hosts, /* force= */ true);
             };
         } catch (RemoteException e) {
             throw new UserError(

@@ -59,7 +59,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         hosts.forEach(host -> powerOff.put(host, powerStep(host, offState)));
         List<Address> members = hosts.stream().filter(this::isSwarmMember).toList();
         Optional<ShutdownPlan> shutdown =
-                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, false, false));
+                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, /* restart= */ false, /* force= */ false));
         List<Step> steps = new ArrayList<>();
         for (Address host : hosts) {
             shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.node(), surge())));
@@ -100,7 +100,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         for (Address host : hosts) {
             Address node = host.node();
             if (ManualDrain.drainedAt(context.outputs(node)).isPresent() && isConfiguredActive(node)) {
-                steps.addAll(ShutdownPlan.stepsAfter(node, true));
+                steps.addAll(ShutdownPlan.stepsAfter(node, /* activate= */ true));
             }
         }
         return new PowerPlan(steps, Optional.empty());
@@ -113,7 +113,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         for (Address host : hosts) {
             Address node = host.node();
             if (isSwarmMember(host)) {
-                ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true, force);
+                ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), /* restart= */ true, force);
                 if (shutdown.refusalReason().isPresent()) {
                     return new PowerPlan(List.of(), shutdown.refusalReason());
                 }
@@ -136,6 +136,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         return new PowerPlan(steps, Optional.empty(), warnings);
     }
 
+    /** Returns the steps that power a host off and on again. A host that cannot be power-cycled is rebooted instead. */
     private List<Step> rebootSteps(Address host) {
         if (!PowerHost.canCycle(host, state.resource(host).orElseThrow().spec())) {
             return List.of(new RebootHost(host));
@@ -152,6 +153,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         return state.resource(host.node()).isPresent();
     }
 
+    /** Returns the swarm's {@code upgrade.surge}, which says which services start extra tasks before a drain. */
     private String surge() {
         return DrainOperations.surge(topology.spec(Cluster.ADDRESS));
     }
@@ -166,6 +168,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
      * each container that starts, so starting them in this order gives each its previous address.
      */
     private List<Address> sortByIpAddress(Collection<Address> hosts) {
+        // Compare the length first, so that 10.0.0.9 comes before 10.0.0.10.
         return hosts.stream()
                 .sorted(Comparator.comparingInt(
                                 (Address host) -> privateAddress(host).length())

@@ -85,6 +85,8 @@ public final class SwarmBackupCommand extends TopologyCommand {
 
             runner.warn(AnonymousVolumes.lostWithTasksOn(
                     context, List.of(source.address().host())));
+            // The manager's engine stops while its Raft data is archived, so record which containers run, and start
+            // them again afterward.
             List<Step> steps = new ArrayList<>(List.of(new RecordContainers(source.address())));
             steps.addAll(RecoveryOperations.backupSteps(
                     source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss));
@@ -125,6 +127,10 @@ public final class SwarmBackupCommand extends TopologyCommand {
                 .withHint("Delete it, or back up that manager again to remove it."));
     }
 
+    /**
+     * Downloads the archive that the backup steps left on the manager, saves it encrypted, and removes it from the
+     * manager.
+     */
     private ExitCode downloadBackup(
             CommandSession session, SwarmOperationRunner runner, BackupSource source, StateEncryption encryption)
             throws RemoteException, InterruptedException {

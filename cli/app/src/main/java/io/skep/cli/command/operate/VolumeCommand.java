@@ -224,7 +224,12 @@ public final class VolumeCommand extends CommandGroup {
         }
     }
 
-    /** Asks for approval, and reports the refusal if it is not given. */
+    /**
+     * Asks for approval and returns whether it was given. If it was not, also reports that nothing was changed.
+     *
+     * @param action a noun for the message, such as {@code erasure}
+     * @param again the current command, which is suggested with {@code -auto-approve}
+     */
     static boolean isApproved(
             SessionOptions options, SwarmOperationRunner runner, String action, String question, NextStep again) {
         boolean approved = options.output().canPrompt()

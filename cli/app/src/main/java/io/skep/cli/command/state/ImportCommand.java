@@ -67,13 +67,18 @@ public final class ImportCommand extends TopologyCommand {
         Topology withImport = topology.map(
                 each -> each.with(each.directives().withOnlyImport(target, new Import(id, "the command line"))));
         PlanOptions importOptions = new PlanOptions(
-                List.of(target.toString()), List.of(), List.of(), PlanOptions.Mode.IMPORT_ONLY, false, true);
+                List.of(target.toString()),
+                /* excludes= */ List.of(),
+                /* replaces= */ List.of(),
+                PlanOptions.Mode.IMPORT_ONLY,
+                /* forgetUnreachable= */ false,
+                /* refresh= */ true);
         Optional<Plan> planned = session.planner().plan(withImport, loaded, importOptions);
         if (planned.isEmpty()) {
             return session.planner().failureExitCode();
         }
         session.planner().show(planned.get(), session.planner().priorOutputs());
-        return new ApplyWorkflow(session, options.output(), false).apply(planned.get(), loaded.resolver(), "import");
+        return new ApplyWorkflow(session, options.output(), /* autoApprove= */ false).apply(planned.get(), loaded.resolver(), "import");
     }
 
     private Address parseAddress() {

@@ -22,7 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows who holds the state lock, without waiting for it. */
+/**
+ * Shows who holds the state lock, without waiting for it. There can be two locks to show: the lease that a run of skep
+ * holds, and a lock that the backend's server keeps by itself.
+ */
 @Command(
         name = "show",
         description = "Show the lock holder and whether it is still running.",

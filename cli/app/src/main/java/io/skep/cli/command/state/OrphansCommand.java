@@ -73,9 +73,10 @@ public final class OrphansCommand extends TopologyCommand {
         salvaged.messages().forEach(runner::print);
         State state = salvaged.state()
                 .orElseGet(() ->
-                        OrphanStateStore.of(topology.name(), "", List.of()).state());
+                        OrphanStateStore.of(topology.name(), /* lineage= */ "", /* hosts= */ List.of()).state());
         OtherWorkspaces otherWorkspaces = OtherWorkspaces.of(session.skep(), options.variableInputs());
         if (lostLineage != null) {
+            // No state but some messages: a state exists, and none of it could be read.
             if (salvaged.state().isEmpty() && !salvaged.messages().isEmpty()) {
                 throw new UserError("The state in " + session.backend().store().location()
                         + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is"
@@ -85,6 +86,8 @@ public final class OrphansCommand extends TopologyCommand {
         }
         OrphanStateStore emptyStore = OrphanStateStore.of(topology.name(), state.lineage(), List.of());
         TaggedHosts tagged = TaggedHosts.of(runner.readContext(emptyStore.state()));
+        // A tagged host is an orphan unless it has another workspace's lineage, or has the current lineage and is in
+        // the current state.
         List<TaggedHosts.TaggedHost> orphans = tagged.hosts().stream()
                 .filter(host -> !otherWorkspaces.workspaceByLineage().containsKey(host.lineage()))
                 .filter(host -> !host.lineage().equals(state.lineage())
@@ -122,6 +125,10 @@ public final class OrphansCommand extends TopologyCommand {
         });
     }
 
+    /**
+     * Fails if the lineage belongs to the current state or to another workspace, or if that cannot be ruled out because
+     * a workspace's state is unreadable.
+     */
     private static void requireLostLineage(
             CommandSession session, State state, OtherWorkspaces otherWorkspaces, String lineage) {
         String program = session.skep().invocation();
@@ -144,6 +151,7 @@ public final class OrphansCommand extends TopologyCommand {
                     + ". Nothing to do.");
             return view.searchResult().failures().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
         }
+        // Rebuild the lost state from the hosts' tags, so that an ordinary destroy plan can remove the hosts.
         OrphanStateStore lostStore = OrphanStateStore.of(topology.name(), lineage, targets);
         Optional<Plan> plan = runner.planDestroy(topology, lostStore);
         if (plan.isEmpty()) {

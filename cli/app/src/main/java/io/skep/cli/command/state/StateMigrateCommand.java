@@ -23,7 +23,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Moves the state from the {@code .skep} directory to the backend that the topology configures. */
+/**
+ * Moves the state from the {@code .skep} directory to the backend that the topology configures. If the backend finds
+ * the state only by the directory's name, the command writes that name into the topology instead, and moves nothing.
+ */
 @Command(
         name = "migrate",
         description = {
@@ -90,6 +93,10 @@ public final class StateMigrateCommand extends ChildCommand {
                 + ". Commit it, and every checkout finds the state in " + location + ".");
     }
 
+    /**
+     * Renames {@code state} to {@code state-migrated}. If an earlier migration left a directory of that name, it is
+     * first renamed to the next free {@code state-migrated-N}.
+     */
     private static void archiveLocalState(Path dataDirectory) {
         try {
             Path archive = dataDirectory.resolve("state-migrated");

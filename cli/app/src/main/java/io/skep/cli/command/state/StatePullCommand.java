@@ -78,6 +78,10 @@ public final class StatePullCommand extends ChildCommand {
         err().println(WarningLine.of(ProviderWarnings.TERRAFORM_EXPORT_INCOMPLETE.of(detail)));
     }
 
+    /**
+     * Returns the outputs with their secrets in clear, as Terraform's state holds them. The topology is read only if an
+     * output has a secret or an unknown part. An output that cannot be computed is left out with a warning.
+     */
     private SortedMap<String, Value> revealedOutputs(State state) {
         SortedMap<String, Value> outputs = new TreeMap<>(state.outputs());
         if (outputs.values().stream()

@@ -39,6 +39,7 @@ public final class StateRekeyCommand extends ChildCommand {
         try (StateLock _ = options.lock().acquire(store, "state rekey")) {
             State state = store.load().orElseThrow(StateUpdate::noStateError);
             backend.requireCanStore(state);
+            // Replacing the state with itself writes it again, with the current key.
             State written = store.replace(state, state);
             store.reencrypt().forEach(this::warnOfCopy);
             options.print(
@@ -67,6 +68,8 @@ public final class StateRekeyCommand extends ChildCommand {
     private void warnAboutOldCopies(BackendConfig backend) {
         Path directory = backend.workspace().directory();
         if (Files.isDirectory(directory)) {
+            // `skep state migrate` leaves state-migrated behind, and the upgrade from the first state format leaves
+            // files named format-1.*.
             try (Stream<Path> files = Files.walk(directory, 2)) {
                 files.filter(file ->
                                 directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
         description = {"Print a completion script for bash and zsh.", "Load it with: source <(skep completion)"},
         footer = "  skep completion")
 public final class CompletionCommand extends ChildCommand {
+    /** Matches a line of picocli's script that lists the flags of a command. */
     private static final Pattern FLAG_LIST = Pattern.compile("(?m)^ +local (flag_opts|arg_opts)=\"(.+)\"$");
+
+    /** Matches a {@code case} label of picocli's script, below which a flag's value is completed. */
     private static final Pattern FLAG_CASE = Pattern.compile("(?m)^( +)('?-[\\w|'-]+)\\)$");
 
     private final Function<CommandContext, CommandLine> allCommands;
@@ -33,8 +36,9 @@ public final class CompletionCommand extends ChildCommand {
     }
 
     /**
-     * picocli knows each flag with two dashes, and the manual writes one. The script offers the form that the user has begun,
-     * and completes a flag's value after either.
+     * Adapts picocli's script, which knows only {@code --flag}, to the spelling {@code -flag} that the manual uses. The
+     * adapted script offers flags with one dash unless the user has typed two. It completes a flag's value after either
+     * spelling.
      */
     private static String withSingleDashes(String script) {
         String offered = FLAG_LIST

@@ -42,13 +42,13 @@ public final class ConsoleCommand extends ChildCommand {
     @Override
     public Integer call() throws IOException {
         CommandContext context = skep().context();
-        Terminal terminal = context.terminal().apply(false);
+        Terminal terminal = context.terminal().apply(/* noColor */ false);
         DiagnosticRenderer renderer = terminal.diagnosticRenderer(Sources.NONE);
         Diagnostics diagnostics = new Diagnostics();
         DeferredValues state = DeferredValues.ofState(
                 new TopologyValueResolver(
                         skep().directory(), skep().environment(), skep().providerCatalog(), TreeMap::new),
-                skep().state().orElseGet(() -> State.empty("", "")));
+                skep().state().orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep().environment(), diagnostics)
                 .withProviders(skep().providerCatalog())
@@ -74,6 +74,7 @@ public final class ConsoleCommand extends ChildCommand {
         }
     }
 
+    /** Prints an expression's diagnostics and value, and returns whether it had a value. */
     private boolean printResult(
             ExpressionSession.EvaluationResult result, DeferredValues state, DiagnosticRenderer renderer) {
         PrintWriter err = err();

@@ -65,6 +65,10 @@ public final class ExplainCommand extends ChildCommand {
                 + skep().invocation() + " explain resource (or data, or provider)";
     }
 
+    /**
+     * Describes what the path names. The path is tried as {@code warnings}, as a path that starts with {@code
+     * resource}, {@code data} or {@code provider}, as one of skep's own names, and last as a provider's resource type.
+     */
     private String explain(List<BlockType> blocks) {
         ReferenceView view =
                 new ReferenceView(skep().invocation(), skep().context().width().columns());
@@ -77,7 +81,7 @@ public final class ExplainCommand extends ChildCommand {
             ProviderReference providers = new ProviderReference(skep());
             return segments.size() == 1
                     ? providers.list(first)
-                    : explain(providers.schema(first, segments.get(1)), segments, 2);
+                    : explain(providers.schema(first, segments.get(1)), segments, /* start= */ 2);
         }
         TopologyReference reference = new TopologyReference(blocks, Backends.types(), skep().directory());
         List<ReferenceEntry> found = reference.named(path);
@@ -94,13 +98,17 @@ public final class ExplainCommand extends ChildCommand {
         if (ProviderReference.covers(first)) {
             ProviderReference providers = new ProviderReference(skep());
             if (!providers.isEmpty()) {
-                return explain(providers.schema(Kinds.RESOURCE, first), segments, 1);
+                return explain(providers.schema(Kinds.RESOURCE, first), segments, /* start= */ 1);
             }
         }
         throw notFound(reference, segments);
     }
 
-    /** Shows in full the only entry, or the one whose full name was given. The others get a line each. */
+    /**
+     * Renders the entries that match the path. A single match is shown in full. Of several matches, one whose full path
+     * is what the user typed is shown in full, followed by the paths of the others. If there is no such match, all are
+     * listed.
+     */
     private String render(ReferenceView view, List<ReferenceEntry> found) {
         if (found.size() == 1) {
             ReferenceEntry only = found.getFirst();
@@ -119,7 +127,7 @@ public final class ExplainCommand extends ChildCommand {
                 .orElseGet(() -> view.list(found));
     }
 
-    /** Blames the first segment that names nothing. */
+    /** Returns the error for a path that names nothing. The error points at the first segment that is wrong. */
     private UserError notFound(TopologyReference reference, List<String> segments) {
         for (int index = segments.size() - 1; index > 0; index--) {
             String parent = String.join(".", segments.subList(0, index));
@@ -144,7 +152,7 @@ public final class ExplainCommand extends ChildCommand {
             String parentPath = String.join(".", segments.subList(0, index));
             Optional<Attribute> attribute = schema.attribute(segment);
             if (attribute.isPresent() && index == segments.size() - 1) {
-                return view().render(attribute.get(), false);
+                return view().render(attribute.get(), /* knowsReplacement= */ false);
             }
             Schema parentSchema = schema;
             Nested block =

@@ -43,6 +43,10 @@ public final class RehearseCommand extends TopologyCommand {
             description = "Use simulated hosts, which need no Docker Engine and run no containers.")
     private boolean simulated;
 
+    /**
+     * The change to rehearse. {@link #plan} sets it under the state lock, and it is rehearsed once the lock is
+     * released.
+     */
     private Optional<PendingChange> pending = Optional.empty();
 
     @Override
@@ -68,7 +72,7 @@ public final class RehearseCommand extends TopologyCommand {
         Optional<State> stored = session.store().load();
         State state = stored.orElseGet(() -> State.empty("", topology.name()));
         Optional<Plan> plan = stored.isPresent()
-                ? session.planner().plan(topology, loaded, false)
+                ? session.planner().plan(topology, loaded, /* destroy= */ false)
                 : session.planner().planWithoutState(topology, loaded, state);
         if (plan.isEmpty()) {
             return session.planner().failureExitCode();
@@ -127,7 +131,10 @@ public final class RehearseCommand extends TopologyCommand {
                 : report.get().exitCode();
     }
 
-    /** Reports a failure instead of throwing it, so that it does not hide the rehearsal's own result. */
+    /**
+     * Removes the copy and returns whether that worked. A failure is reported instead of thrown, so that it does not
+     * hide the rehearsal's own result.
+     */
     private static boolean remove(CommandSession session, ClusterCopy copy) throws InterruptedException {
         try {
             copy.remove();

@@ -31,8 +31,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes an initial topology, for a Compose file, from an example or for existing machines, or installs the modules and providers of an existing one.
- * Connects to no host and overwrites no topology file.
+ * Implements {@code skep init}, which has two jobs. Without arguments, in a directory that has a topology, it installs
+ * the topology's modules and providers. Otherwise it writes a new topology from an example, a Compose file or a list of
+ * existing machines. Connects to no host and overwrites no topology file.
  */
 @Command(
         name = "init",
@@ -113,6 +114,8 @@ public final class InitCommand extends ChildCommand {
             new InitExample(skep()).run(example);
             return ExitCode.SUCCESS.number();
         }
+        // Install modules and providers. The result is empty if the arguments ask for a new topology, or if the
+        // directory has no topology.
         Optional<ExitCode> installed = hasNoArguments()
                 ? modules.run(skep(), spec.commandLine().getParseResult().hasMatchedOption("--no-color"))
                 : Optional.empty();
@@ -125,6 +128,7 @@ public final class InitCommand extends ChildCommand {
         if (!outputFile.endsWith(".hcl")) {
             throw new UserError("Invalid output file " + outputFile + ": the name must end in .hcl.");
         }
+        // From here on, init writes topology files. A Compose file without any hosts is added to the existing topology.
         GeneratedFiles files = new GeneratedFiles(skep().directory());
         boolean deploysCompose = compose.isRequested();
         if (deploysCompose
@@ -140,6 +144,7 @@ public final class InitCommand extends ChildCommand {
                     + " already exists. To add the application to it, run init again without addresses or -driver.");
         }
         files.requireAbsent(outputFile);
+        // A new topology needs hosts: either existing machines, or those that -driver creates.
         List<InventoryHost> hosts = readHosts();
         Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::readInventory);
         List<InventoryHost> inventoryHosts = inventory.map(Inventory::machines).orElse(List.of());
@@ -218,6 +223,11 @@ public final class InitCommand extends ChildCommand {
         return text + "swarm {}\n";
     }
 
+    /**
+     * Returns the hosts that become managers: the inventory's manager group, unless it is empty or {@code -managers} is
+     * set, and otherwise the first hosts. If there is such a group, adds a line to {@code notes} that says whether it
+     * was used.
+     */
     private List<InventoryHost> selectManagers(
             List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
         if (!managerGroup.isEmpty()) {

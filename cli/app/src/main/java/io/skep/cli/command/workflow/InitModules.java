@@ -30,10 +30,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code skep init} does beside a topology: it fetches and pins the modules and the providers. */
+/**
+ * The part of {@code skep init} that runs in a directory with a topology: it fetches and pins the modules and the
+ * providers.
+ */
 final class InitModules {
+    /** The options of this class. If {@code init} gets no others, it installs instead of writing a new topology. */
     static final Set<String> OPTIONS = Set.of("--upgrade", "--lockfile", "--input");
 
+    /**
+     * Matches text that suggests something to install: {@code required_providers}, or a {@code source} that looks like
+     * a URL, a Git address or a registry address.
+     */
     private static final Pattern REMOTE_SOURCE = Pattern.compile(
             "required_providers|source\"?\\s*[=:]\\s*\"?(\\w+:|[\\w.-]+@|[\\w-]+\\.[a-z]+/|\\w[\\w.:-]*/[\\w-]+/\\w)");
 
@@ -57,7 +65,9 @@ final class InitModules {
             description = "With false, git does not ask for a user name or password.")
     private boolean input = true;
 
-    /** Returns the exit code, or empty if the directory has no topology. */
+    /**
+     * Installs the modules and providers, and returns the exit code. Returns empty if the directory has no topology.
+     */
     Optional<ExitCode> run(SkepCommand skep, boolean noColor) {
         if (lockfile != null && (upgrade || !lockfile.equals("readonly"))) {
             throw new UserError("-lockfile takes only the value readonly, and cannot be combined with -upgrade.");
@@ -92,9 +102,9 @@ final class InitModules {
             return Optional.of(ExitCode.SUCCESS);
         }
 
-        // In earlier releases, init exited with 0 in any directory with a topology, even an invalid one. It still does
-        // if there is nothing to install. A topology with errors may not parse, so its text is searched for remote
-        // sources.
+        // Nothing was installed, because the topology has errors or there is none. Earlier releases exited with 0 for
+        // any topology, even an invalid one. To stay compatible, init still does so if there is no sign of anything to
+        // install. A topology with errors may not parse, so its text is searched for remote sources.
         if (problems.hasErrors()
                 && !needsTopology()
                 && reader.requiredProviders().isEmpty()
@@ -133,7 +143,7 @@ final class InitModules {
         return versions;
     }
 
-    /** Returns whether an option was given that makes sense only beside a topology. */
+    /** Returns whether an option was given that makes sense only in a directory that has a topology. */
     boolean needsTopology() {
         return upgrade || lockfile != null;
     }

@@ -56,7 +56,7 @@ public final class DiffRowRenderer {
     }
 
     private void writeLine(int column, String symbol, String text) {
-        writeLine(column, symbol, "", 0, text);
+        writeLine(column, symbol, /* name= */ "", /* width= */ 0, text);
     }
 
     private void writeLine(int column, String symbol, String name, int width, String text) {
@@ -71,6 +71,7 @@ public final class DiffRowRenderer {
                     .repeat(' ', width - name.length())
                     .append(" = ");
         }
+        // Align the further lines of the text below its first line: after the symbol and its space, the name and " = ".
         out.append(text.replace("\n", "\n" + " ".repeat(column + 2 + (name.isEmpty() ? 0 : width + 3))));
         while (out.length() > start && Character.isWhitespace(out.charAt(out.length() - 1))) {
             out.setLength(out.length() - 1);
@@ -86,6 +87,7 @@ public final class DiffRowRenderer {
         return forcesReplacement ? style.red(" # forces replacement") : "";
     }
 
+    /** Returns a comma for a list element, which is a row without a name. */
     private static String trailingComma(String name) {
         return name.isEmpty() ? "," : "";
     }

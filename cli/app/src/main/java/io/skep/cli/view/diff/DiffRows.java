@@ -26,13 +26,16 @@ public final class DiffRows {
         List<DiffRow> rows = new ArrayList<>();
         entries.entries().forEach((key, value) -> {
             if (!ValueLayout.isEmpty(value)) {
-                rows.add(ofValue(symbol, ValuePrinter.printKey(key), value, false));
+                rows.add(ofValue(symbol, ValuePrinter.printKey(key), value, /* forcesReplacement= */ false));
             }
         });
         return rows;
     }
 
-    /** Returns a row for each output that is not null. An empty list or map is a value like any other here, at any depth. */
+    /**
+     * Returns a row without a symbol for each output that is not null. Unlike the rows of a resource, these rows
+     * include empty lists and maps, at any depth.
+     */
     static List<DiffRow> ofOutputs(SortedMap<String, Value> outputs) {
         return outputs.entrySet().stream()
                 .filter(output -> !(output.getValue() instanceof Value.Nothing))
@@ -42,14 +45,14 @@ public final class DiffRows {
 
     private static DiffRow ofOutput(String name, Value value) {
         if (value instanceof Entries(var entries) && !entries.isEmpty()) {
-            return new DiffRow.Group("", name, "{", ofOutputs(entries), "}", false);
+            return new DiffRow.Group(/* symbol= */ "", name, "{", ofOutputs(entries), "}", /* forcesReplacement= */ false);
         } else if (ValueLayout.isList(value) && !ValueLayout.fitsOneLine(value)) {
             List<DiffRow> elements = ValueLayout.elements(value).stream()
-                    .map(element -> ofOutput("", element))
+                    .map(element -> ofOutput(/* name= */ "", element))
                     .toList();
-            return new DiffRow.Group("", name, "[", elements, "]", false);
+            return new DiffRow.Group(/* symbol= */ "", name, "[", elements, "]", /* forcesReplacement= */ false);
         }
-        return ofValue("", name, value, false);
+        return ofValue(/* symbol= */ "", name, value, /* forcesReplacement= */ false);
     }
 
     /** Returns the row for one value with the given symbol. */
@@ -123,7 +126,7 @@ public final class DiffRows {
             if (Objects.equals(before.get(key), after.get(key))) {
                 unchanged++;
             } else {
-                rows.add(changed(ValuePrinter.printKey(key), before.get(key), after.get(key), false));
+                rows.add(changed(ValuePrinter.printKey(key), before.get(key), after.get(key), /* forcesReplacement= */ false));
             }
         }
         if (unchanged > 0) {
@@ -139,6 +142,6 @@ public final class DiffRows {
     }
 
     private static DiffRow element(String symbol, Value value) {
-        return ofValue(symbol, "", value, false);
+        return ofValue(symbol, /* name= */ "", value, /* forcesReplacement= */ false);
     }
 }

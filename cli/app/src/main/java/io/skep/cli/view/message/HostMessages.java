@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 public final class HostMessages {
     private static final int MAX_LISTED_HOSTS = 10;
     private static final String INSTANCE = "[\\w-]++(?:\\[(?:\"[^\"\\\\]*+\"|\\d++)])?";
+
+    /** Matches the address of a host, an engine or a node as group 1, or else any word, which may be a host's name. */
     private static final Pattern ADDRESS_OR_WORD = Pattern.compile(
             "((?:module\\." + INSTANCE + "\\.)*+(?:host|engine|node)\\." + INSTANCE + ")|[\\w-]++(?:\\.[\\w-]++)*+");
 
@@ -70,6 +72,7 @@ public final class HostMessages {
     public List<HostGroup<Diagnostic>> groupWarnings(List<Diagnostic> diagnostics) {
         return group(
                 diagnostics,
+                // An empty text mentions no host, so an error is never grouped.
                 each -> each.isError()
                         ? ""
                         : each.summary() + "\n" + each.detail() + "\n" + each.hint() + each.subject() + each.values());
@@ -77,6 +80,8 @@ public final class HostMessages {
 
     /** Returns the groups in the order of their first messages. A message that mentions no host is never grouped. */
     public <T> List<HostGroup<T>> group(List<T> messages, Function<T, String> toText) {
+        // Each group is its first message and the set of its hosts. hostsByTemplate holds the same sets, so a later
+        // message joins a group by adding its host to the set.
         List<Map.Entry<T, Set<String>>> groups = new ArrayList<>();
         Map<String, Set<String>> hostsByTemplate = new HashMap<>();
         for (T message : messages) {
@@ -93,7 +98,8 @@ public final class HostMessages {
                 groups.add(Map.entry(message, hosts));
                 host.ifPresent(hosts::add);
             } else if (!hosts.add(host.orElseThrow())) {
-                // Two hosts can share a label. Listing it once would hide one of them.
+                // The group already has a host with this label. Two hosts can share a label, so give the message a
+                // group of its own. Otherwise one of the two would be hidden.
                 groups.add(Map.entry(message, Set.of()));
             }
         }
@@ -109,7 +115,10 @@ public final class HostMessages {
                 : Optional.of(match.group()).filter(names::contains);
     }
 
-    /** Replaces each mention of the host with a placeholder, which keeps an engine apart from a node. */
+    /**
+     * Replaces each mention of the host with a placeholder. The placeholder for an address includes its kind, so that a
+     * message about an engine is not grouped with one about a node.
+     */
     private String template(String text, String host) {
         return ADDRESS_OR_WORD.matcher(text).replaceAll(match -> {
             if (mentionedHost(match).filter(host::equals).isEmpty()) {

@@ -30,6 +30,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
     /** Describes a planned change. */
     static ChangeDescription planned(Change change, ResourceTypes types, PlanMetadata metadata, AnsiStyle style) {
         String action = switch (change) {
+            // A plan shows a NoOp only for an import or a move, and ChangeView words a move itself.
             case Change.NoOp _ -> "will be imported";
             case Change.Create create -> create.isRead() ? "will be read during apply" : "will be created";
             case Change.Update _ -> "will be updated in place";
@@ -122,17 +123,24 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
                                 ? new DiffRow.Leaf(
                                         leaf.symbol(),
                                         leaf.name(),
-                                        leaf.name().equals("name")
-                                                ? leaf.text().replace(key + "\"", "<key>\"")
-                                                : leaf.name().equals(Kinds.HOST)
-                                                                && leaf.text().matches("\"[^ ]*\"( -> null)?")
-                                                        ? "<its host>"
-                                                        : withoutAddress(leaf.text(), address),
+                                        textWithoutIdentity(leaf, key, address),
                                         leaf.forcesReplacement())
                                 : row)
                         .toList()));
     }
 
+    private static String textWithoutIdentity(DiffRow.Leaf leaf, String key, Address address) {
+        if (leaf.name().equals("name")) {
+            return leaf.text().replace(key + "\"", "<key>\"");
+        }
+        // The pattern matches one host that is set or removed, but not a change from one host to another.
+        if (leaf.name().equals(Kinds.HOST) && leaf.text().matches("\"[^ ]*\"( -> null)?")) {
+            return "<its host>";
+        }
+        return withoutAddress(leaf.text(), address);
+    }
+
+    /** Replaces the addresses of the host, its engine and its node with placeholders, also inside quoted strings. */
     private static String withoutAddress(String text, Address address) {
         String result = text;
         for (String kind : List.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)) {
@@ -147,6 +155,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         return result;
     }
 
+    /** Returns a mutable list with the reason as its only note, or with no note if the reason is empty. */
     private static List<String> because(String reason) {
         return new ArrayList<>(reason.isEmpty() ? List.of() : List.of("because " + ControlCharacters.escape(reason)));
     }

@@ -31,6 +31,7 @@ final class ChangeView {
     private final boolean grouped;
     private final TextWidth width;
 
+    /** The key by which changes are grouped: changes with equal keys can be rendered once. */
     private record Likeness(String kind, ChangeDescription description) {}
 
     ChangeView(ResourceTypes types, AnsiStyle style, PlanMetadata metadata, boolean grouped, TextWidth width) {
@@ -46,7 +47,7 @@ final class ChangeView {
         return render(changes, change -> ChangeDescription.planned(change, types, metadata, style));
     }
 
-    /** Renders planned changes, with only the identifying values of what is destroyed. */
+    /** Renders planned changes. For a resource that is destroyed, shows only the values that identify it. */
     List<ChangeBlock> plannedBriefly(List<Change> changes) {
         return render(changes, change -> {
             ChangeDescription full = ChangeDescription.planned(change, types, metadata, style);
@@ -61,6 +62,9 @@ final class ChangeView {
         return render(changes, ChangeDescription::drift);
     }
 
+    /**
+     * Renders the changes in order. A large group of identical changes becomes one block, in place of its first change.
+     */
     private List<ChangeBlock> render(List<Change> changes, Function<Change, ChangeDescription> describe) {
         List<ChangeDescription> descriptions = changes.stream().map(describe).toList();
         List<Likeness> likenesses = new ArrayList<>();
@@ -68,6 +72,7 @@ final class ChangeView {
         for (int index = 0; index < changes.size(); index++) {
             Address address = changes.get(index).address();
             ChangeDescription description = descriptions.get(index);
+            // A kind of resource allows grouping by giving its heading a plural, such as "hosts".
             boolean mayGroup = grouped && !types.heading(address).plural().isEmpty();
             likenesses.add(new Likeness(address.kind(), mayGroup ? description.withoutIdentity(address) : description));
             if (mayGroup) {
@@ -95,7 +100,7 @@ final class ChangeView {
                         + style.bold(address) + "\n\n"
                 : style.bold("  # " + address) + " " + description.action() + "\n"
                         + body(change.address(), description);
-        return new ChangeBlock(change.symbol(), 1, address, text);
+        return new ChangeBlock(change.symbol(), /* count= */ 1, address, text);
     }
 
     private ChangeBlock several(List<Address> addresses, ChangeDescription description) {

@@ -32,13 +32,13 @@ public final class ImpactView {
 
     private static final int MAX_NAMES = 8;
 
-    /** Fewer like batches than this are listed one by one. */
+    /** The smallest number of consecutive similar drain batches that is shortened to one line. */
     private static final int SHORTEST_RUN = 5;
 
     private ImpactView() {}
 
     /**
-     * One aspect of the impact. The heading is skep's own text.
+     * One aspect of the impact. The heading never contains text from the user, so Markdown can show it unescaped.
      *
      * @param severe whether the aspect deserves a warning color
      */
@@ -53,18 +53,18 @@ public final class ImpactView {
     }
 
     /**
-     * One line of a topic. Only {@code subject} holds the user's text.
+     * One line of a topic. Only {@code subject} may contain text from the user, such as a resource's name.
      *
      * @param position the number of a batch or a range of numbers; empty in a topic without an order
      */
     public record Item(String position, String subject, String note) {
 
         Item(String subject, String note) {
-            this("", ControlCharacters.escapeName(subject), note);
+            this(/* position= */ "", ControlCharacters.escapeName(subject), note);
         }
     }
 
-    /** Returns the impact section with an empty line after it, or nothing if there is nothing to say. */
+    /** Returns the impact section and an empty line after it, or an empty string if there are no topics. */
     static String render(Plan plan, AnsiStyle style, PlanDetail detail, TextWidth width) {
         List<Topic> topics = topics(plan, detail);
         if (topics.isEmpty()) {
@@ -97,6 +97,7 @@ public final class ImpactView {
             }
         }
         List<Address> overlapping = overlapping(plan, impact);
+        // Leave out the hosts that a warning already reports as unread, so that they are not reported twice.
         Predicate<Address> isListed = Predicate.not(warnedOf(plan)::contains);
         HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
         DataImpactView data = new DataImpactView(impact, detail);
@@ -147,7 +148,10 @@ public final class ImpactView {
         return topics;
     }
 
-    /** Returns the servers that could not be read, if a warning says so. It gives the cause and what may happen there. */
+    /**
+     * Returns the hosts that one of the plan's warnings reports as unread. That warning already gives the cause, and
+     * what may happen on the host.
+     */
     private static Set<Address> warnedOf(Plan plan) {
         return plan.warnings().stream()
                 .filter(EngineWarnings.SERVER_NOT_READ::matches)
@@ -156,7 +160,10 @@ public final class ImpactView {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the hosts by cause. A cause can quote the name of an option, so it is part of the subject. */
+    /**
+     * Lists the hosts whose engine restarts without a drain, grouped by cause. A cause can quote the name of an option
+     * from the topology, so it goes into the item's subject and not into its note.
+     */
     private static List<Item> restarts(PlanImpact impact, Predicate<Address> isListed) {
         Map<String, List<Address>> byCause = new LinkedHashMap<>();
         for (Address host : impact.undrainedRestarts().stream().filter(isListed).toList()) {
@@ -205,7 +212,10 @@ public final class ImpactView {
         return items;
     }
 
-    /** Managers are unlike workers, so that an abbreviated run of workers cannot hide them. */
+    /**
+     * Returns whether two batches may share a line. A batch with a manager never shares one with a batch of workers,
+     * because the shortened list of names could hide the manager.
+     */
     private static boolean areAlike(List<Drain> first, List<Drain> second) {
         return first.size() == second.size()
                 && purposes(first).equals(purposes(second))
@@ -365,7 +375,7 @@ public final class ImpactView {
                 .toList();
     }
 
-    /** Returns an item for each line of the list, with the note on the last. */
+    /** Formats the addresses as lines and returns an item for each line. Only the last item has the note. */
     private static List<Item> addresses(List<Address> addresses, String note) {
         List<String> lines = addresses.isEmpty() ? List.of() : AddressList.lines(addresses);
         return IntStream.range(0, lines.size())

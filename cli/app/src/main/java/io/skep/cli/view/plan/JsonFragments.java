@@ -75,6 +75,7 @@ public final class JsonFragments {
                 : Integer.valueOf(text);
     }
 
+    /** Returns the values before a change, or {@code Value.NOTHING} if the change shows none. */
     static Value before(Change change) {
         return switch (change) {
             case Change.NoOp _, Change.Create _, Change.Forget _ -> Value.NOTHING;

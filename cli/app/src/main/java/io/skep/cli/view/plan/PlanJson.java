@@ -51,13 +51,13 @@ public final class PlanJson {
                 .with("skep_version", version)
                 .with("variables", variables(plan.variables()))
                 .with("planned_values", values(plan.outputs(), plannedResources(plan, priorState)))
-                .withEach("resource_drift", plan.drift(), change -> changeJson(change, plan, false))
+                .withEach("resource_drift", plan.drift(), change -> changeJson(change, plan, /* isPlanned= */ false))
                 .with(
                         "resource_changes",
                         plan.changes().stream()
                                 .filter(change -> !(change instanceof Change.NoOp
                                         && Kinds.isPassive(change.address().kind())))
-                                .map(change -> changeJson(change, plan, true))
+                                .map(change -> changeJson(change, plan, /* isPlanned= */ true))
                                 .toList())
                 .with("output_changes", outputChanges(plan, priorState));
         priorState.ifPresent(state -> document.with("prior_state", stateDocument(state)));
@@ -130,7 +130,8 @@ public final class PlanJson {
     }
 
     private static List<JsonWriter.Fields> plannedResources(Plan plan, Optional<State> priorState) {
-        // A provider's object has more attributes than its block sets.
+        // A provider's resource or data source has more attributes than its block sets. Take them from the change or,
+        // if nothing changes, from the prior state.
         Map<Address, Value> objects = new HashMap<>();
         for (Change change : plan.changes()) {
             if (ProviderValues.isObject(change.address())) {
@@ -176,6 +177,11 @@ public final class PlanJson {
                 .withIf(resourceState.isPending(), "pending", true);
     }
 
+    /**
+     * Returns the JSON of one change.
+     *
+     * @param isPlanned true for a change that the plan makes, and false for drift
+     */
     private static JsonWriter.Fields changeJson(Change change, Plan plan, boolean isPlanned) {
         Value before = JsonFragments.before(change);
         Value after = JsonFragments.after(change);

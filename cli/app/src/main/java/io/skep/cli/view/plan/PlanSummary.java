@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The number of resources that a plan adds, changes, destroys, forgets and imports. A replaced resource counts as both
- * added and destroyed, and a read of a data source as nothing.
+ * added and destroyed. Reading a data source is not counted.
  */
 public record PlanSummary(int add, int change, int destroy, int forget, int imports) {
 
@@ -44,7 +44,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 case Change.Forget _ -> forget++;
             }
         }
-        return new PlanSummary(add, change, destroy, forget, 0);
+        return new PlanSummary(add, change, destroy, forget, /* imports= */ 0);
     }
 
     /** Returns the summary of a plan, such as {@code 3 to add, 1 to change, 0 to destroy}. */

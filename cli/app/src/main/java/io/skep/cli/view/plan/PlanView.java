@@ -27,8 +27,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Renders a plan as text: first the drift, then the planned actions and their reasons in dependency order, with the
- * resources to destroy last. The short view starts with what is created. {@link PlanConclusion} follows. Has no side effects, and the same plan always produces the same text.
+ * Renders a plan as text: first the drift, then the planned actions and their reasons in dependency order, and last the
+ * resources to destroy. In the short view, the actions start with what is created. {@link PlanConclusion} renders the
+ * text that follows.
+ *
+ * <p>Has no side effects, and the same plan always produces the same text.
  */
 public final class PlanView {
 
@@ -44,7 +47,11 @@ public final class PlanView {
     private final ChangeView changeView;
     private final ChangeLineRenderer lineRenderer;
     private final List<Change> visible;
+
+    /** Whether any block written so far stands for several identical changes. */
     private boolean hasGroups;
+
+    /** What the short view has left out so far, as phrases for the line that suggests {@code -full}. */
     private final List<String> omissions = new ArrayList<>();
 
     private PlanView(Plan plan, ResourceTypes types, AnsiStyle style, PlanDetail detail, TextWidth width) {
@@ -71,10 +78,10 @@ public final class PlanView {
             PlanDetail detail,
             TextWidth width) {
         return changes(plan, types, priorOutputs, style, detail, width)
-                + PlanConclusion.render(plan, detail, new DiagnosticsView(style, width.columns(), false), width);
+                + PlanConclusion.render(plan, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
     }
 
-    /** Renders all of a plan but its conclusion. The text ends with an empty line, unless there is none. */
+    /** Renders a plan without its conclusion. The result is either an empty string or ends with an empty line. */
     public static String changes(
             Plan plan,
             ResourceTypes types,
@@ -85,7 +92,9 @@ public final class PlanView {
         return new PlanView(plan, types, style, detail, width).write(priorOutputs);
     }
 
-    /** Renders the drift, the changes and the outputs of a plan with their attributes, for other formats than text. */
+    /**
+     * Renders the drift, the changes and the outputs of a plan as separate sections, for the HTML and Markdown views.
+     */
     public static List<PlanSection> sections(
             Plan plan, ResourceTypes types, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
         PlanView view = new PlanView(plan, types, style, detail, TextWidth.PIPE);
@@ -151,6 +160,7 @@ public final class PlanView {
         return out.toString();
     }
 
+    /** Tells the user to add {@code -full}, if this view has left something out or has grouped changes. */
     private void writeWhatFullShows() {
         if (!omissions.isEmpty()) {
             out.append(style.faint(width.wrapMessage(
@@ -175,7 +185,7 @@ public final class PlanView {
 
     private String renderOutputs(List<DiffRow> outputs) {
         StringBuilder text = new StringBuilder();
-        new DiffRowRenderer(style, text).write(outputs, 2);
+        new DiffRowRenderer(style, text).write(outputs, /* column= */ 2);
         return text.toString();
     }
 
@@ -258,6 +268,10 @@ public final class PlanView {
         return visible.stream().filter(change -> !isRemoval(change)).toList();
     }
 
+    /**
+     * Calls the action twice: with the resources to destroy, and with those to remove from the state. Both lists have
+     * the kinds in reverse order, so that dependents come first.
+     */
     private void forEachRemovalHeading(BiConsumer<String, List<Change>> action) {
         List<Change> removals = new ArrayList<>();
         types.byHeading(visible.stream().filter(PlanView::isRemoval).toList())
@@ -318,7 +332,7 @@ public final class PlanView {
             Value oldValue = before.getOrDefault(name, Value.NOTHING);
             Value newValue = after.getOrDefault(name, Value.NOTHING);
             if (!comparison.isEqual(oldValue, newValue)) {
-                rows.add(DiffRows.changed(name, oldValue, newValue, false));
+                rows.add(DiffRows.changed(name, oldValue, newValue, /* forcesReplacement= */ false));
             }
         }
         return List.copyOf(rows);

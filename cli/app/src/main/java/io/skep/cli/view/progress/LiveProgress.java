@@ -30,6 +30,8 @@ public final class LiveProgress implements ProgressDisplay {
     private final InstantSource clock;
     private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
+
+    /** The number of live rows now on screen, which the next draw erases. */
     private int drawnRows;
     private int spinnerFrame;
     private boolean closed;
@@ -63,15 +65,20 @@ public final class LiveProgress implements ProgressDisplay {
     @Override
     public synchronized void tick() {
         spinnerFrame++;
-        draw("");
+        draw(/* finishedText= */ "");
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        draw("");
+        draw(/* finishedText= */ "");
     }
 
+    /**
+     * Erases the live rows, prints any finished text in their place, and draws the live rows again below it.
+     *
+     * @param finishedText text that stays on screen, or an empty string to redraw only
+     */
     private void draw(String finishedText) {
         Instant now = clock.instant();
         StringBuilder frame = new StringBuilder();

@@ -19,6 +19,8 @@ public final class PlainProgress implements ProgressDisplay {
     private final InstantSource clock;
     private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
+
+    /** When the current refresh began or last printed its progress. {@code Instant.MAX} between refreshes. */
     private Instant refreshShownAt = Instant.MAX;
 
     public PlainProgress(PrintWriter out, AnsiStyle style, TextWidth width, InstantSource clock) {

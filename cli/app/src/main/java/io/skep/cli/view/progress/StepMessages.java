@@ -67,7 +67,10 @@ final class StepMessages {
                 + "Press Ctrl-C again to abort the running steps.");
     }
 
-    /** Returns a step's title for a line that starts with its address, which the title of a provider's step repeats. */
+    /**
+     * Returns a step's title for a line that starts with the step's address. The title of a provider's step contains
+     * that address too, so it is removed from the title.
+     */
     static String title(Step step) {
         return Kinds.isFromProvider(step.address().kind())
                 ? step.title()

@@ -120,6 +120,7 @@ public final class PlanHtml {
         return "<span class=\"" + style + "\">" + escape(text) + "</span>";
     }
 
+    /** Escapes text for HTML, and converts its terminal color codes to {@code span} elements. */
     private static String styled(String colored) {
         return PlanReview.COLOR_CODE.matcher(escape(colored)).replaceAll(code -> switch (code.group(1)) {
             case "0" -> "</span>";
@@ -131,7 +132,10 @@ public final class PlanHtml {
         });
     }
 
-    /** Also escapes everything outside ASCII, so that the page is right whatever the encoding of standard output. */
+    /**
+     * Escapes text for HTML. Characters outside ASCII are escaped too, so that the page is correct whatever the
+     * encoding of standard output.
+     */
     private static String escape(String text) {
         StringBuilder escaped = new StringBuilder();
         text.codePoints().forEach(character -> {

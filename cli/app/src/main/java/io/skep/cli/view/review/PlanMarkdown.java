@@ -20,12 +20,20 @@ import java.util.stream.IntStream;
  */
 public final class PlanMarkdown {
 
-    /** GitHub accepts 65,536 characters. Counting bytes is stricter, and the rest is left for a pipeline's own text. */
+    /**
+     * The size limit of the comment. GitHub accepts 65,536 characters. This limit counts bytes, which is stricter, and
+     * leaves room for text that a pipeline adds.
+     */
     private static final int MAX_BYTES = 60_000;
 
     private static final int MAX_TOPOLOGY_NAME = 100;
     private static final String SHORTENED =
             "> This comment is shortened to fit. `skep show -html` shows the whole plan.\n";
+
+    /**
+     * Matches the colored symbol that starts a line. The groups are the indentation, the symbol, and the slash that
+     * follows in a replacement's symbol, such as {@code -/+}.
+     */
     private static final Pattern LEADING_SYMBOL = Pattern.compile("(?m)^( +)\u001b\\[3[123]m([-+~])\u001b\\[0m(/?)");
     private static final Pattern BACKTICKS = Pattern.compile("`+");
 
@@ -43,6 +51,10 @@ public final class PlanMarkdown {
             return bytes(frame.apply(full));
         }
 
+        /**
+         * Returns the full text if it fits into the budget of bytes. Otherwise returns the brief lines, and drops lines
+         * from their end until they fit.
+         */
         String within(int budget) {
             if (size() <= budget) {
                 return frame.apply(full);
@@ -76,7 +88,8 @@ public final class PlanMarkdown {
         String head = "### skep plan for " + code(name) + "\n\n**" + review.conclusion() + "**\n\n";
         int remaining = MAX_BYTES - bytes(head) - bytes(SHORTENED);
         boolean fits = parts.stream().mapToLong(Part::size).sum() <= remaining;
-        // Each part gets an equal share of what the smaller parts have left over.
+        // Render the smallest part first. Each part may use an equal share of the bytes that remain, so whatever a
+        // small part does not need goes to the larger ones.
         SortedMap<Integer, String> texts = new TreeMap<>();
         List<Integer> bySize = IntStream.range(0, parts.size())
                 .boxed()
@@ -117,7 +130,10 @@ public final class PlanMarkdown {
         return new Part(full, titles, text -> summary + fence("diff", text) + "</details>\n\n");
     }
 
-    /** Moves the symbols to the first column, where they are highlighted. A diff marks a change with "!". */
+    /**
+     * Converts a colored change to Markdown's {@code diff} syntax, which highlights a line only if its symbol is in the
+     * first column. That syntax marks a changed line with {@code !} instead of {@code ~}.
+     */
     private static String toDiff(String colored) {
         String moved = LEADING_SYMBOL
                 .matcher(colored)
@@ -131,6 +147,7 @@ public final class PlanMarkdown {
         return text.isEmpty() ? "" : fence + language + "\n" + text.stripTrailing() + "\n" + fence + "\n\n";
     }
 
+    /** Returns a line as inline code, delimited by more backticks than any run of them in the line. */
     private static String code(String line) {
         int longest = longestBacktickRun(line);
         String delimiter = "`".repeat(longest + 1);

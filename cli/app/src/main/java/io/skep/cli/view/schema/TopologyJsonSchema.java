@@ -43,24 +43,24 @@ public final class TopologyJsonSchema {
 
     private ObjectNode document(List<BlockType> blocks, List<BackendType> backends) {
         definitions.set(ValueJsonSchema.EXPRESSION, ValueJsonSchema.expression());
-        ObjectNode root = body("topology", Schema.EMPTY, false).withObjectProperty("properties");
-        builtIn(root, "skep", LanguageBlocks.settings(backends), false, "The topology's name and state settings.");
-        builtIn(root, "variable", LanguageBlocks.VARIABLE, true, "Input variables, by name.");
+        ObjectNode root = body("topology", Schema.EMPTY, /* allowsDynamic= */ false).withObjectProperty("properties");
+        builtIn(root, "skep", LanguageBlocks.settings(backends), /* named= */ false, "The topology's name and state settings.");
+        builtIn(root, "variable", LanguageBlocks.VARIABLE, /* named= */ true, "Input variables, by name.");
         root.set("locals", oneOrMore(ofType("object")).put("description", "Named values, used as local.NAME."));
-        builtIn(root, "output", LanguageBlocks.OUTPUT, true, "Values to show after an apply, by name.");
-        builtIn(root, "module", LanguageBlocks.MODULE, true, "Module calls, by name. Other keys set variables.");
+        builtIn(root, "output", LanguageBlocks.OUTPUT, /* named= */ true, "Values to show after an apply, by name.");
+        builtIn(root, "module", LanguageBlocks.MODULE, /* named= */ true, "Module calls, by name. Other keys set variables.");
         definitions.withObjectProperty("module").put("additionalProperties", true);
-        builtIn(root, "policy", LanguageBlocks.POLICY, true, "Rules that every plan must satisfy, by name.");
-        builtIn(root, "check", LanguageBlocks.CHECK, true, "Assertions that only warn, by name.");
-        builtIn(root, "moved", LanguageBlocks.MOVED, false, "Resources that have a new address.");
-        builtIn(root, "removed", LanguageBlocks.REMOVED, false, "Resources that leave the topology.");
-        builtIn(root, "import", LanguageBlocks.IMPORT, false, "Existing objects to bring under management.");
-        body("lifecycle", LanguageBlocks.LIFECYCLE, false)
+        builtIn(root, "policy", LanguageBlocks.POLICY, /* named= */ true, "Rules that every plan must satisfy, by name.");
+        builtIn(root, "check", LanguageBlocks.CHECK, /* named= */ true, "Assertions that only warn, by name.");
+        builtIn(root, "moved", LanguageBlocks.MOVED, /* named= */ false, "Resources that have a new address.");
+        builtIn(root, "removed", LanguageBlocks.REMOVED, /* named= */ false, "Resources that leave the topology.");
+        builtIn(root, "import", LanguageBlocks.IMPORT, /* named= */ false, "Existing objects to bring under management.");
+        body("lifecycle", LanguageBlocks.LIFECYCLE, /* allowsDynamic= */ false)
                 .withArray("/properties/ignore_changes/anyOf")
                 .add(object().put("const", "all"));
         addProviderBlocks(root);
         for (BlockType block : blocks) {
-            body(block.name(), block.schema().withAttributes(LanguageBlocks.META_ARGUMENTS), true)
+            body(block.name(), block.schema().withAttributes(LanguageBlocks.META_ARGUMENTS), /* allowsDynamic= */ true)
                     .withObjectProperty("properties")
                     .set(
                             "lifecycle",
@@ -75,15 +75,18 @@ public final class TopologyJsonSchema {
         return document.set("definitions", definitions);
     }
 
-    /** Only a provider knows the fields of its blocks, so any field is accepted. */
+    /**
+     * Adds the {@code terraform}, {@code provider}, {@code resource} and {@code data} blocks. The last three accept any
+     * field, because only the provider knows their fields.
+     */
     private void addProviderBlocks(ObjectNode root) {
-        builtIn(root, "terraform", LanguageBlocks.TERRAFORM, false, "The providers that the topology requires.");
-        body("provider", LanguageBlocks.PROVIDER, false).put("additionalProperties", true);
+        builtIn(root, "terraform", LanguageBlocks.TERRAFORM, /* named= */ false, "The providers that the topology requires.");
+        body("provider", LanguageBlocks.PROVIDER, /* allowsDynamic= */ false).put("additionalProperties", true);
         root.set(
                 "provider",
                 oneOrMore(ofType("object").set("additionalProperties", oneOrMore(reference("provider"))))
                         .put("description", "Provider configurations, by the provider's name."));
-        body("resource", LanguageBlocks.RESOURCE, false)
+        body("resource", LanguageBlocks.RESOURCE, /* allowsDynamic= */ false)
                 .put("additionalProperties", true)
                 .withObjectProperty("properties")
                 .set("lifecycle", atMostOne(reference("lifecycle")));
@@ -95,12 +98,21 @@ public final class TopologyJsonSchema {
         }
     }
 
+    /**
+     * Adds one of the language's own blocks to the top level.
+     *
+     * @param named whether the block has a label, so that its bodies are in a mapping by name
+     */
     private void builtIn(ObjectNode root, String name, Schema schema, boolean named, String description) {
-        body(name, schema, false);
+        body(name, schema, /* allowsDynamic= */ false);
         root.set(name, (named ? byName(reference(name)) : oneOrMore(reference(name))).put("description", description));
     }
 
-    /** Adds the definition of a block's body and those of its nested blocks, and returns the former. */
+    /**
+     * Adds definitions for a block's body and for its nested blocks, and returns the body's definition.
+     *
+     * @param allowsDynamic whether {@code dynamic} blocks may generate the nested blocks
+     */
     private ObjectNode body(String path, Schema schema, boolean allowsDynamic) {
         ObjectNode body = definitions.putObject(path).put("type", "object");
         ObjectNode properties = body.putObject("properties");
@@ -146,11 +158,14 @@ public final class TopologyJsonSchema {
         return body.put("additionalProperties", false);
     }
 
-    /** Returns the schema of a block whose label selects its body. An expression may compute both. */
+    /**
+     * Returns the schema of a block such as {@code driver "aws"}, whose label selects its body. An expression may stand
+     * in for the label and the body together.
+     */
     private ObjectNode labeled(String path, Labels labels) {
         ObjectNode byLabel = object();
         for (String label : labels.names()) {
-            body(path + "." + label, labels.schema(label).orElseThrow(), true);
+            body(path + "." + label, labels.schema(label).orElseThrow(), /* allowsDynamic= */ true);
             byLabel.set(label, explained(atMostOne(reference(path + "." + label)), path + "." + label));
         }
         definitions.set(path, closed(byLabel).put("minProperties", 1).put("maxProperties", 1));
@@ -160,7 +175,7 @@ public final class TopologyJsonSchema {
     }
 
     private ObjectNode dynamic(String path, ObjectNode content) {
-        ObjectNode body = body(path, LanguageBlocks.DYNAMIC, false);
+        ObjectNode body = body(path, LanguageBlocks.DYNAMIC, /* allowsDynamic= */ false);
         body.withObjectProperty("properties").set("content", atMostOne(content));
         requireAny(body, List.of("content"));
         return oneOrMore(reference(path));
@@ -181,6 +196,7 @@ public final class TopologyJsonSchema {
                 .set("additionalProperties", atMostOne(body)));
     }
 
+    /** Returns the schema of an object that has no properties other than these. */
     private static ObjectNode closed(ObjectNode properties) {
         return ofType("object").set("properties", properties).put("additionalProperties", false);
     }

@@ -90,7 +90,7 @@ public final class EditorAssistant {
                 .map(formatted -> new TextEdit(document.rangeOf(0, text.length()), formatted));
     }
 
-    /** The place that a question is about. */
+    /** The cursor position that an editor's request is about, and the names that can stand there. */
     private record AskedPlace(TextDocument document, NamesAtCursor names) {
         Range wordRange() {
             return document.rangeOf(names.word().start(), names.word().end());
@@ -119,10 +119,12 @@ public final class EditorAssistant {
         return OpenDocuments.pathOf(id.getUri()).flatMap(documents::find);
     }
 
+    /** Returns the document if it is one of skep's files, and not another tool's. */
     private Optional<TextDocument> ownDocument(TextDocumentIdentifier id) {
         return document(id).filter(document -> sketches.roleOf(document.path()).isPresent());
     }
 
+    /** Returns the location with the URI that the editor uses for the file, because one path has several valid URIs. */
     private Location inEditorsSpelling(Location location) {
         String uri =
                 OpenDocuments.pathOf(location.getUri()).map(documents::uriOf).orElse(location.getUri());

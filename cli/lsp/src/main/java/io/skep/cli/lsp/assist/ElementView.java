@@ -42,7 +42,10 @@ record ElementView(boolean supportsSnippets) {
         return item;
     }
 
-    /** The few values that a field allows come first, and the many functions last. */
+    /**
+     * Returns the sort rank of a completion. The few values that a field allows come first, and the many functions
+     * last.
+     */
     private static int rank(CompletionItemKind kind) {
         return switch (kind) {
             case EnumMember, Keyword -> 0;
@@ -51,7 +54,10 @@ record ElementView(boolean supportsSnippets) {
         };
     }
 
-    /** The text is plain, because an editor would follow the links and images of Markdown in a module's descriptions. */
+    /**
+     * Returns the hover for an element, as plain text. Its description may come from a third-party module, and in
+     * Markdown an editor would follow that module's links and images.
+     */
     Hover hover(LanguageElement element, Range word) {
         List<String> paragraphs = new ArrayList<>();
         boolean isSignature = element.kind() == CompletionItemKind.Function;

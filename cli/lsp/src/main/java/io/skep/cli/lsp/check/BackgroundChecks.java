@@ -15,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.eclipse.lsp4j.services.LanguageClient;
 
 /**
- * Checks topologies on a thread of its own. A check starts as soon as a file has changed, and the changes that arrive
- * meanwhile share the next one.
+ * Validates the topologies of the editor's open files on a background thread. A check starts as soon as a file changes.
+ * All changes that arrive during a check are handled together by the next check.
  */
 public final class BackgroundChecks {
     private final CommandContext context;
@@ -25,9 +25,13 @@ public final class BackgroundChecks {
     private final BlockingQueue<FileChange> changes = new LinkedBlockingQueue<>();
     private Optional<Thread> worker = Optional.empty();
 
+    /**
+     * A changed file. {@code isEdit} is true if the user typed in it, and false if it was opened, closed or written.
+     */
     private record FileChange(Path file, boolean isEdit) {}
 
     public BackgroundChecks(CommandContext session, OpenDocuments documents) {
+        // Create the components once, so that all checks share them.
         Components components = session.components().get();
         this.context = new CommandContext(
                 session.in(),
@@ -57,12 +61,12 @@ public final class BackgroundChecks {
 
     /** Notes that the user has typed in a file. */
     public void edited(Path file) {
-        changes.add(new FileChange(file, true));
+        changes.add(new FileChange(file, /* isEdit= */ true));
     }
 
     /** Notes that a file was opened or closed, or has changed on disk. */
     public void changed(Path file) {
-        changes.add(new FileChange(file, false));
+        changes.add(new FileChange(file, /* isEdit= */ false));
     }
 
     private void work(PublishedDiagnostics published) {
@@ -72,6 +76,8 @@ public final class BackgroundChecks {
                 changes.drainTo(batch);
                 SequencedSet<Path> files = new LinkedHashSet<>();
                 batch.forEach(change -> files.addLast(change.file()));
+                // A source file that was opened, closed or written may change which topology calls a module. Searching
+                // again is too slow for every keystroke, so typing does not count.
                 if (batch.stream().anyMatch(change -> !change.isEdit() && TopologyFiles.mayBeSource(change.file()))) {
                     roots.forget();
                 }

@@ -18,12 +18,15 @@ import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 
 /**
- * Finds where an editor shows a diagnostic. One without a range goes to the block that it is about, and one in a shipped
- * module to the module's call. The last resort is the first line of the topology.
+ * Chooses the file and range at which an editor shows a diagnostic. That is the diagnostic's own range if it has one,
+ * and otherwise the block of the resource that it is about. An editor cannot open a module that ships with skep, so a
+ * diagnostic in such a module is shown at the module's call. The last resort is the first line of the topology.
  *
- * @param touched the files that the check has read, to which alone a diagnostic can refer
+ * @param touched the files that the check has read; a diagnostic can refer only to these
+ * @param openFile the open file for which the check ran, which is used if no file of the topology is found
  */
 record DiagnosticPlaces(Path directory, EditorSnapshot files, LoadedTopology loaded, Set<Path> touched, Path openFile) {
+    /** Matches a resource's location, {@code FILE:LINE:COLUMN}. */
     private static final Pattern LOCATION = Pattern.compile("(.+):(\\d{1,9}):\\d+");
 
     record Place(Path file, Range range) {}
@@ -67,6 +70,7 @@ record DiagnosticPlaces(Path directory, EditorSnapshot files, LoadedTopology loa
     private Optional<Resource> resourceOf(Diagnostic problem) {
         String text =
                 problem.tag().map(tag -> String.join(" ", tag.resources())).orElse("") + " " + problem.detail();
+        // If two addresses start at the same place, such as service.web and service.web2, the longer one is meant.
         return loaded.topology().stream()
                 .flatMap(topology -> topology.resources().values().stream())
                 .filter(resource -> text.contains(resource.address().toString())

@@ -31,13 +31,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.DiagnosticSeverity;
 
-/** Validates the topology in one directory, in an {@link Inspection}. Use one for each check. */
+/**
+ * Validates the topology in one directory, and converts its problems to the editor's diagnostics. The validation runs
+ * in an {@link Inspection}, so it sees unsaved text and starts no program. Create a new instance for each check.
+ */
 final class DirectoryCheck {
     /** The source of every diagnostic, which editors show beside it. */
     static final String SOURCE = "skep";
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
     private static final long STACK_BYTES = 64 << 20;
+
+    /** Matches a {@code host} or {@code skep} block in HCL, YAML or JSON. */
     private static final Pattern ROOT_BLOCK = Pattern.compile("(?m)^(host|skep) *[\"{:]|^ *\"(host|skep)\" *: *\\{");
 
     private final CommandContext context;
@@ -56,7 +61,8 @@ final class DirectoryCheck {
     }
 
     DirectoryCheck(CommandContext session, Path directory, EditorSnapshot files) {
-        // A redactor of its own forgets the half-typed secrets of earlier checks.
+        // This constructor creates a new redactor. A shared one would keep hiding the half-typed secrets of earlier
+        // checks.
         this.context = new CommandContext(
                 session.in(),
                 session.out(),
@@ -69,7 +75,7 @@ final class DirectoryCheck {
         this.files = files;
     }
 
-    /** Runs the check on a thread of its own, so that one which fails or never ends becomes a diagnostic. */
+    /** Runs the check. It gets a thread of its own, so that a crash or a timeout can be reported as a diagnostic. */
     Findings run(Path openFile) throws InterruptedException {
         Inspection inspection = new Inspection(files.unsavedTexts());
         FutureTask<Findings> task = new FutureTask<>(() -> inspection.run(() -> validate(inspection, openFile)));
@@ -90,6 +96,7 @@ final class DirectoryCheck {
                 SkepCommand.inDirectory(directory, context),
                 List.of(),
                 Optional.of(Path.of(TestFiles.DEFAULT_DIRECTORY)));
+        // A message may quote an environment variable, so hide the values of those whose names suggest a secret.
         context.environment().forEach((name, value) -> {
             if (name.matches("(SKEP|TF)_VAR_.*|.*(TOKEN|SECRET|KEY|PASSWORD|PASSPHRASE).*")) {
                 context.redactor().registerSuspect(value.strip());
@@ -109,14 +116,20 @@ final class DirectoryCheck {
         return new Findings(byFile, inspection.touched());
     }
 
-    /** A caller sets a module's variables, and adds the swarm without which the planner refuses it. */
+    /**
+     * Returns whether a problem may exist only because a module was checked without its caller. The caller would set
+     * the module's variables. It would also add the swarm, and the planner refuses the module's resources without one.
+     */
     private static boolean dependsOnCaller(Diagnostic problem, LoadedTopology loaded) {
         return TopologyWarnings.VARIABLE_NOT_SET.matches(problem)
                 || (problem.subject().isEmpty() && !loaded.problems().contains(problem))
                 || loaded.reader().validationErrors().values().stream().anyMatch(errors -> errors.contains(problem));
     }
 
-    /** Without a host or a skep block, the directory is taken for a module. */
+    /**
+     * Returns whether the directory is taken for a module, because it has neither a {@code host} nor a {@code skep}
+     * block.
+     */
     private static boolean isModule(TopologyValidation validation) {
         return validation.loaded().files().stream()
                 .noneMatch(file -> ROOT_BLOCK.matcher(file.text()).find());
@@ -131,7 +144,10 @@ final class DirectoryCheck {
                                 || problem.extras().contains(new EvaluationStatus.Awaits(List.of()))));
     }
 
-    /** The values that the terminal shows below a diagnostic are left out, as are the lines that it quotes. */
+    /**
+     * Converts a problem to the editor's diagnostic. Unlike terminal output, the message has no quoted source lines and
+     * no values of expressions.
+     */
     private org.eclipse.lsp4j.Diagnostic convert(Diagnostic problem, DiagnosticPlaces.Place place) {
         String message = Stream.concat(Stream.of(problem.summary(), problem.detail()), problem.hint().stream())
                 .filter(part -> !part.isBlank())
@@ -145,7 +161,10 @@ final class DirectoryCheck {
         return converted;
     }
 
-    /** An unexpected exception's message may quote a secret that the redactor has not learned yet. */
+    /**
+     * Describes a failure for the editor. For an unexpected exception, gives only its class and where it was thrown,
+     * because its message may quote a secret that the redactor has not learned yet.
+     */
     static String describe(Throwable failure) {
         return failure instanceof UserError
                 ? String.valueOf(failure.getMessage())

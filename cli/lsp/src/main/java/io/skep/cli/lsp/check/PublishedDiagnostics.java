@@ -19,14 +19,21 @@ import org.eclipse.lsp4j.MessageType;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.services.LanguageClient;
 
-/** Keeps what the editor shows equal to the findings of the topologies that have an open file. Not thread-safe. */
+/**
+ * Keeps the editor's diagnostics up to date. It checks each topology that has an open file, caches the findings, and
+ * sends the editor only what has changed. Not thread-safe.
+ */
 final class PublishedDiagnostics {
     private static final int MAX_PER_FILE = 1000;
 
     private final CommandContext context;
     private final TopologyRoots roots;
     private final LanguageClient editor;
+
+    /** The cached findings, by the directory that was checked. */
     private final Map<Path, Findings> byTopology = new HashMap<>();
+
+    /** What was last sent to the editor, by file. */
     private final Map<Path, PublishDiagnosticsParams> shown = new HashMap<>();
 
     PublishedDiagnostics(CommandContext context, TopologyRoots roots, LanguageClient editor) {
@@ -56,6 +63,10 @@ final class PublishedDiagnostics {
         publish(changed, files);
     }
 
+    /**
+     * Checks the topology of an open file, and adds the findings to {@code needed}. A module is checked through the
+     * topology that calls it, if there is one, and otherwise by itself.
+     */
     private void checkTopologyOf(Path file, EditorSnapshot files, Map<Path, Findings> needed)
             throws InterruptedException {
         Inspection search = new Inspection(files.unsavedTexts());
@@ -63,7 +74,7 @@ final class PublishedDiagnostics {
         Path directory = home.orElse(file.resolveSibling(""));
         Optional<Path> caller =
                 search.run(() -> roots.callerOf(directory, files.buffers().keySet()));
-        // An error in the caller can keep it from reading the module.
+        // An error in the caller can keep it from reading the module. The module is then checked by itself too.
         boolean isCovered = caller.isPresent()
                 && check(caller.get(), file, files, needed).touched().contains(directory);
         if (!isCovered && home.isPresent()) {
@@ -82,7 +93,10 @@ final class PublishedDiagnostics {
         return findings;
     }
 
-    /** A changed file comes last, so a client that waits for its version has the others by then. */
+    /**
+     * Sends the diagnostics of each file for which they differ from what was last sent. The changed files are sent
+     * last. A client that waits for the diagnostics of its edit then already has those of all other files.
+     */
     private void publish(SequencedSet<Path> changed, EditorSnapshot files) {
         SequencedSet<Path> affected = new LinkedHashSet<>(shown.keySet());
         byTopology
@@ -100,8 +114,11 @@ final class PublishedDiagnostics {
             if (buffer != null) {
                 now.setVersion(buffer.version());
             }
+            // A closed file without diagnostics is not tracked. If it was tracked before, its empty list is sent once,
+            // to clear what the editor shows.
             boolean isNeeded = buffer != null || !now.getDiagnostics().isEmpty();
-            if (isNeeded ? !now.equals(before) : before != null) {
+            boolean mustSend = isNeeded ? !now.equals(before) : before != null;
+            if (mustSend) {
                 editor.publishDiagnostics(now);
             }
             if (isNeeded) {

@@ -21,7 +21,10 @@ import org.eclipse.lsp4j.WorkspaceEdit;
 
 /** Turns a diagnostic's "Did you mean" into edits. It offers none unless it finds the text that the suggestion replaces. */
 public final class QuickFixes {
-    /** A suggestion that goes on with "Write" belongs in another block, so replacing the name would not help. */
+    /**
+     * Matches "Did you mean X?". It does not match if the next sentence starts with "Write": such a message says that X
+     * belongs in another block, so replacing the name in place would not help.
+     */
     private static final Pattern QUESTION = Pattern.compile("Did you mean (.+?)\\?(?! Write)(?=\\s|$)");
 
     private static final Pattern ASSIGNMENT = Pattern.compile("([\\w-]+) = .+");
@@ -57,6 +60,11 @@ public final class QuickFixes {
         return fixes;
     }
 
+    /**
+     * Returns the edit that applies a suggestion. A suggestion of the form {@code name = value} replaces the rest of
+     * the line. Any other replaces the first of these that the diagnostic's range has: a word that resembles the
+     * suggestion, the whole range if it is one word and the suggestion is unquoted, or the only name in the range.
+     */
     private static Optional<TextEdit> edit(String suggestion, Range range, TextDocument document) {
         Matcher assignment = ASSIGNMENT.matcher(suggestion);
         if (assignment.matches()) {
@@ -84,7 +92,10 @@ public final class QuickFixes {
                 .min(Comparator.comparingInt(word -> Math.abs(word.group().length() - name.length())));
     }
 
-    /** Returns the name in a text that has no other, such as another tool's word for a field. */
+    /**
+     * Returns the name in a text that consists of a single name, apart from quotes or a leading dot. This finds a name
+     * that does not resemble the suggestion, such as another tool's word for a field.
+     */
     private static Optional<MatchResult> onlyName(String text) {
         return text.matches("[.\"]?[\\w-]+\"?")
                 ? WORDS.getFirst().matcher(text).results().findFirst()

@@ -24,8 +24,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the directory through whose topology a file is checked. A module's caller is looked for above it, among the
- * directories of the open files, and near it in the workspace. Call it in an {@link Inspection}.
+ * Finds the directory to validate for an open file: the topology or module that the file is part of, and the topology
+ * that calls such a module. Call its methods inside an {@link Inspection}.
+ *
+ * <p>A module's caller is looked for in the directories above the module, in the directories of the open files, and in
+ * nearby directories of the editor's workspace.
  */
 final class TopologyRoots {
     private static final int LEVELS_UP = 3;
@@ -43,12 +46,18 @@ final class TopologyRoots {
         workspace = List.copyOf(folders);
     }
 
-    /** Makes the next calls search again. A search parses several topologies, which is too slow for every keystroke. */
+    /**
+     * Clears the cache of callers. They are cached because a search parses several topologies, which is too slow for
+     * every keystroke.
+     */
     void forget() {
         callers.clear();
     }
 
-    /** Returns the topology or module that a file is part of. One that is no source may lie deeper, as a template does. */
+    /**
+     * Returns the directory of the topology or module that a file is part of. A source file must be directly in that
+     * directory. Any other file, such as a template or a test, may be in a subdirectory.
+     */
     Optional<Path> homeOf(Path file) {
         boolean isSource = TopologyFiles.mayBeSource(file) && !file.toString().endsWith(".skeptest.hcl");
         return ancestors(file)
@@ -64,6 +73,7 @@ final class TopologyRoots {
             candidates(module, openFiles).stream()
                     .filter(candidate -> !candidate.equals(module) && isRecognized(candidate))
                     .forEach(candidate -> called.put(candidate, directoriesReadBy(candidate)));
+            // Of several callers, take the one that reads the most directories as the outermost.
             return called.entrySet().stream()
                     .filter(entry -> entry.getValue().contains(module))
                     .min(Comparator.comparingInt((Map.Entry<Path, Set<Path>> entry) ->

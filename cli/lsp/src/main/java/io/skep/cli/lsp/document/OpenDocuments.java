@@ -27,7 +27,7 @@ public final class OpenDocuments implements DocumentSource {
     /** Returns the absolute, normalized path of a URI, or empty if it names no local file. */
     public static Optional<Path> pathOf(String uri) {
         try {
-            // Some editors leave these characters of a path as they are.
+            // Some editors do not escape spaces and brackets in a path, and URI would reject them.
             URI parsed = new URI(uri.replace(" ", "%20").replace("[", "%5B").replace("]", "%5D"));
             boolean isLocal =
                     parsed.getAuthority() == null || parsed.getAuthority().equals("localhost");

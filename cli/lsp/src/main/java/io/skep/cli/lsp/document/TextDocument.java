@@ -31,7 +31,10 @@ public final class TextDocument {
         return text;
     }
 
-    /** Returns the offset of a position. One beyond the end of its line, or of the text, means that end. */
+    /**
+     * Returns the offset of a position. A position beyond the end of its line, or of the text, is moved back to that
+     * end.
+     */
     public int offsetOf(Position position) {
         int line = Math.max(0, position.getLine());
         if (line >= lineStarts.size()) {
@@ -41,10 +44,11 @@ public final class TextDocument {
         return start + Math.clamp(position.getCharacter(), 0, endOfLine(line) - start);
     }
 
-    /** Returns the position of an offset. One outside the text means the nearest end. */
+    /** Returns the position of an offset. An offset outside the text is moved to the start or the end of the text. */
     public Position positionOf(int offset) {
         int within = Math.clamp(offset, 0, text.length());
         int found = Collections.binarySearch(lineStarts, within);
+        // Without an exact match, binarySearch returns -(insertion point) - 1. The line is the one before that point.
         int line = found >= 0 ? found : -found - 2;
         return new Position(line, Math.min(within, endOfLine(line)) - lineStarts.get(line));
     }

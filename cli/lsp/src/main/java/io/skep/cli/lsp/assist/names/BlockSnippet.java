@@ -18,9 +18,14 @@ import java.util.List;
  * </pre>
  */
 final class BlockSnippet {
+    /** The number of tab stops written so far. */
     private int tabStops;
 
-    /** @param nameCount how many labels the user chooses freely */
+    /**
+     * Returns the snippet for a block.
+     *
+     * @param nameCount how many labels the user chooses freely
+     */
     String write(Nested block, int nameCount) {
         StringBuilder header = new StringBuilder(block.name());
         for (int remaining = nameCount; remaining > 0; remaining--) {
@@ -42,7 +47,7 @@ final class BlockSnippet {
         }
         for (Nested nested : schema.blocks()) {
             if (nested.required()) {
-                items.add(write(nested, 0));
+                items.add(write(nested, /* nameCount= */ 0));
             }
         }
         return items.isEmpty() ? "$" + ++tabStops : String.join("\n", items);

@@ -13,13 +13,14 @@ import org.eclipse.lsp4j.CompletionItemKind;
 import org.eclipse.lsp4j.Location;
 
 /**
- * The files of a topology or a module, as the editor has them.
+ * The files of a topology or a module, including the editor's unsaved changes. Each file is a {@link FileSketch}: an
+ * outline of its blocks and fields that tolerates syntax errors.
  *
  * @param isShipped whether the files are inside skep, where an editor cannot open them
  */
 record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
 
-    /** Matches either flag, unless it is set to a plain {@code false}. */
+    /** Matches {@code sensitive} or {@code ephemeral}, unless it is set to a plain {@code false}. */
     private static final Pattern SECRET_FLAG = Pattern.compile("\\b(sensitive|ephemeral)\\b(?! *= *false *[\\r\\n#}])");
 
     /** A top-level block, and the file that has it. */
@@ -69,7 +70,10 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
         return locals;
     }
 
-    /** Returns the element that a block declares with its last label, or with its type if it has none. */
+    /**
+     * Returns the element that a block declares. It is named by the block's last label, or by its type if it has no
+     * label.
+     */
     LanguageElement declared(BlockInFile found, String detail, String... documentation) {
         BlockSketch block = found.block();
         WordSketch name =
@@ -78,7 +82,7 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
                 .declaredAt(locate(found.file(), name));
     }
 
-    /** Returns the start of the main file, or else of the first. */
+    /** Returns the start of {@code main.hcl}, or of the first file if there is no {@code main.hcl}. */
     Optional<Location> start() {
         return files.stream()
                 .filter(file -> file.document().path().endsWith("main.hcl"))
@@ -95,7 +99,8 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
         BlockSketch block = variable.block();
         boolean maySetSecret = maySetSecret(variable);
         String type = block.field("type").map(FieldSketch::value).orElse("any");
-        // A type can have defaults too, so object({ password = optional(string, "...") }) is cut to its first word.
+        // A type can contain a secret too, as in object({ password = optional(string, "...") }). For a variable that
+        // may be secret, only the first word of such a type is shown.
         String shownType = maySetSecret && !type.matches("[a-z()]*") ? type.replaceFirst("(?s)[^a-z].*", "") : type;
         String defaultValue = block.field("default")
                 .map(field -> maySetSecret ? "Optional." : "Default: " + field.value())
@@ -103,7 +108,11 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
         return declared(variable, shownType, description(block), defaultValue);
     }
 
-    /** While a file is half typed, its {@code sensitive} may be incomplete, or outside the block that it was meant for. */
+    /**
+     * Returns whether a variable may be secret, so that its default must not be shown. While the user types, {@code
+     * sensitive = true} may be incomplete, or a misplaced brace may leave it outside its block. So any mention of the
+     * flag counts, and so does every variable in a file whose brackets do not match.
+     */
     private static boolean maySetSecret(BlockInFile variable) {
         BlockSketch block = variable.block();
         String text = variable.file().document().text().substring(block.name().start(), block.end());

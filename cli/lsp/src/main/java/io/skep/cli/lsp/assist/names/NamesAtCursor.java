@@ -38,6 +38,8 @@ public final class NamesAtCursor {
     private final FileRole role;
     private final EditorCursor cursor;
     private final ModuleSketch module;
+
+    /** The schema of the innermost block around the cursor. */
     private final Schema body;
 
     public NamesAtCursor(
@@ -64,7 +66,10 @@ public final class NamesAtCursor {
                 .findFirst();
     }
 
-    /** Returns what may be typed here, without what the body already has. */
+    /**
+     * Returns the completions at the cursor. Leaves out the fields and non-repeatable blocks that the enclosing block
+     * already has.
+     */
     public List<LanguageElement> offered() {
         Set<String> taken = new HashSet<>();
         if (cursor.target() instanceof OnItemName) {
@@ -116,12 +121,16 @@ public final class NamesAtCursor {
         }
         List<LanguageElement> inputs =
                 inputs().stream().map(LanguageElement::asField).toList();
-        // A module's own variable "version" wins over the argument for registries.
+        // Put the variables first, because the first element with a name wins. A module's own variable "version" then
+        // hides the argument that selects a version from a registry.
         items.addAll(0, inputs);
         return items;
     }
 
-    /** Returns the variables that the fields of this body set. */
+    /**
+     * Returns the variables that can be set at the cursor: the topology's own in a variable file or a test's {@code
+     * variables} block, and the called module's in a {@code module} block.
+     */
     private List<LanguageElement> inputs() {
         List<BlockSketch> blocks = cursor.blocks();
         boolean setsOwnVariables = switch (role) {
@@ -153,9 +162,9 @@ public final class NamesAtCursor {
     }
 
     private List<LanguageElement> strings(OnString string) {
-        List<LanguageElement> strings = new ArrayList<>(allowedStrings(string.field(), true));
+        List<LanguageElement> strings = new ArrayList<>(allowedStrings(string.field(), /* isQuoted= */ true));
         if (string.field().isNamed("source")) {
-            // The source that is written leads to the module's files.
+            // Add the current text of the source as an element, so that "go to definition" opens the module.
             calledModule()
                     .flatMap(ModuleSketch::start)
                     .ifPresent(start ->
@@ -188,13 +197,14 @@ public final class NamesAtCursor {
         }
         ReferenceNames references = new ReferenceNames(schemas, sketches, module, role, cursor.blocks());
         if (!reference.qualifiers().isEmpty()) {
+            // A loop variable hides any other name with its spelling, and its members are not known.
             boolean isHidden =
                     reference.loopVariables().contains(reference.qualifiers().getFirst());
             return isHidden ? List.of() : references.membersAfter(reference);
         }
         List<LanguageElement> names = new ArrayList<>();
         if (reference.startsValue()) {
-            names.addAll(allowedStrings(reference.field(), false));
+            names.addAll(allowedStrings(reference.field(), /* isQuoted= */ false));
             names.addAll(elementType(reference.field()) instanceof Type.Bool ? keywords("true", "false") : List.of());
         }
         for (String variable : reference.loopVariables()) {

@@ -19,7 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.CompletionItemKind;
 
-/** The names that an expression can use in some block: what starts a reference, and what can follow a dot. */
+/**
+ * Lists the names that an expression in a given block can use: the roots that start a reference, such as {@code var},
+ * and the members that can follow a dot.
+ */
 final class ReferenceNames {
     private static final List<String> KEY_AND_VALUE = List.of("key", "value");
     private static final List<String> PATHS = List.of("module", "root", "topology", "cwd");
@@ -53,6 +56,7 @@ final class ReferenceNames {
         }
     }
 
+    /** Adds the roots that exist only inside these blocks, such as {@code each}, {@code count} and {@code self}. */
     private void bindNamesOf(List<BlockSketch> blocks) {
         BlockSketch outermost = blocks.getFirst();
         outermost.field("for_each").ifPresent(_ -> bind("each", KEY_AND_VALUE));
@@ -104,7 +108,10 @@ final class ReferenceNames {
         return roots;
     }
 
-    /** Returns what can follow the qualifiers of a reference, of which there is at least one. */
+    /**
+     * Returns the names that can follow a reference's qualifiers, which are the names before its last dot. The
+     * reference must have at least one qualifier.
+     */
     List<LanguageElement> membersAfter(OnReference reference) {
         String root = reference.qualifiers().getFirst();
         List<String> rest =
@@ -116,6 +123,7 @@ final class ReferenceNames {
         if (type.isPresent() && !type.get().hasLabel()) {
             return rest.isEmpty() ? attributesOf(type.get()) : List.of();
         }
+        // A root that is not one of skep's block types is "data", or the type of a provider's resource.
         if (type.isEmpty() && !root.equals("module")) {
             return root.equals("data")
                     ? providerNames("data", rest)
@@ -126,6 +134,7 @@ final class ReferenceNames {
                     .map(found -> module.declared(found, root))
                     .toList();
         }
+        // The attributes of a block, or the outputs of a module. A block with count or for_each needs an index first.
         return module.block(root, rest.getFirst())
                 .filter(block -> rest.size() == 1 && (reference.isIndexed() || !isRepeated(block)))
                 .map(block -> type.map(ReferenceNames::attributesOf).orElseGet(() -> outputsOf(block)))
@@ -156,7 +165,7 @@ final class ReferenceNames {
 
     private static List<LanguageElement> attributesOf(BlockType type) {
         List<LanguageElement> attributes = new ArrayList<>();
-        type.schema().attributes().forEach(attribute -> attributes.add(SchemaElements.attribute(attribute, true)));
+        type.schema().attributes().forEach(attribute -> attributes.add(SchemaElements.attribute(attribute, /* isOfResource= */ true)));
         for (Nested nested : type.schema().blocks()) {
             attributes.add(LanguageElement.of(nested.name(), CompletionItemKind.Property, "block"));
         }

@@ -12,6 +12,11 @@ import org.eclipse.lsp4j.CompletionItemKind;
 final class SchemaElements {
     private SchemaElements() {}
 
+    /**
+     * Describes a field.
+     *
+     * @param isOfResource whether the field belongs to a resource, so that the text says what changing the field does
+     */
     static LanguageElement attribute(Attribute attribute, boolean isOfResource) {
         FieldDescription field = FieldDescription.of(attribute.name(), attribute);
         String defaultValue = field.defaultValue().isEmpty() ? "" : "Default: " + field.defaultValue();
@@ -27,7 +32,11 @@ final class SchemaElements {
                 isOfResource ? change : "");
     }
 
-    /** @param nameCount how many labels the user chooses freely */
+    /**
+     * Describes a block.
+     *
+     * @param nameCount how many labels the user chooses freely
+     */
     static LanguageElement block(Nested block, int nameCount, String description) {
         List<String> contents = new ArrayList<>();
         block.schema().attributes().forEach(attribute -> contents.add(attribute.name()));

@@ -7,7 +7,10 @@ import io.skep.cli.reference.LanguageBlocks;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 
-/** Describes a test file. Its reader works on syntax, and has no schema to export. */
+/**
+ * The schema of a test file, for completion and hovers. It is written out here because the reader of test files works
+ * directly on the syntax tree, and has no schema of its own.
+ */
 final class TestFileSchema {
     private static final Type ANY = new Type.Anything();
 
@@ -33,18 +36,18 @@ final class TestFileSchema {
     private static final Schema RUN = Schema.of(
                     optional("command", ANY, "Either apply, which is the default, or plan."),
                     optional("expect_failures", ANY, "What must fail for the run to pass."))
-            .withBlock("plan_options", false, false, PLAN_OPTIONS)
-            .withBlock("world", false, false, WORLD)
-            .withBlock("assert", false, true, LanguageBlocks.CONDITION);
+            .withBlock("plan_options", /* required= */ false, /* repeated= */ false, PLAN_OPTIONS)
+            .withBlock("world", /* required= */ false, /* repeated= */ false, WORLD)
+            .withBlock("assert", /* required= */ false, /* repeated= */ true, LanguageBlocks.CONDITION);
 
-    static final Schema FILE = withValues(Schema.EMPTY.withBlock("run", false, true, withValues(RUN)));
+    static final Schema FILE = withValues(Schema.EMPTY.withBlock("run", /* required= */ false, /* repeated= */ true, withValues(RUN)));
 
     private TestFileSchema() {}
 
     /** Adds the blocks that both a file and a run can have. */
     private static Schema withValues(Schema schema) {
-        return schema.withBlock("variables", false, false, Schema.EMPTY)
-                .withBlock("override_resource", false, true, OVERRIDE)
-                .withBlock("override_data", false, true, OVERRIDE);
+        return schema.withBlock("variables", /* required= */ false, /* repeated= */ false, Schema.EMPTY)
+                .withBlock("override_resource", /* required= */ false, /* repeated= */ true, OVERRIDE)
+                .withBlock("override_data", /* required= */ false, /* repeated= */ true, OVERRIDE);
     }
 }

@@ -28,7 +28,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the files of topologies and modules as skep does, and sketches the text that the editor has of them. */
+/**
+ * Finds the files of topologies and modules by the same rules as skep's commands, and returns them as {@link
+ * FileSketch} outlines. For an open file, the editor's text takes the place of the text on disk.
+ */
 public final class TopologySketches {
     private final List<BlockType> types;
     private final OpenDocuments documents;
@@ -50,7 +53,10 @@ public final class TopologySketches {
                 .filter(_ -> topologyFiles(directoryOf(file)).contains(file));
     }
 
-    /** Returns the topology that a file is part of or is for. Tests and variable files may be in a subdirectory of it. */
+    /**
+     * Returns the topology that a file belongs to. If the file's directory has no topology files, the parent directory
+     * is used, because tests and variable files may be in a subdirectory.
+     */
     ModuleSketch topologyOf(Path file) {
         Path directory = directoryOf(file);
         List<Path> files = topologyFiles(directory);
@@ -64,7 +70,7 @@ public final class TopologySketches {
     /** Returns the module that a block calls, if it ships with skep, is local, or has been fetched. */
     Optional<ModuleSketch> calledBy(BlockSketch call, ModuleSketch caller) {
         Path base = caller.directory();
-        // The cache is not verified, because its files are only described.
+        // Accept every cached module without verifying it, because its files are only described and never evaluated.
         ModuleSources sources =
                 ModuleSources.pinned(new ReferencedFiles(base, Map.of(), Map.of(), new ArrayList<>()), _ -> true);
         return sourceBlock(call)
@@ -81,7 +87,7 @@ public final class TopologySketches {
         List<FileSketch> files = sources.stream()
                 .map(source -> FileSketch.of(new TextDocument(base, source.text())))
                 .toList();
-        return new ModuleSketch(base, files, true);
+        return new ModuleSketch(base, files, /* isShipped= */ true);
     }
 
     /** Parses only the fields of a call that say where the module is, so that errors in the others do not matter. */
@@ -101,7 +107,11 @@ public final class TopologySketches {
         return withUnsaved(directory, directory, reader().readIfPresent(directory));
     }
 
-    /** Returns the paths of the HCL files among those on disk, whose names start at {@code base}, and of new ones. */
+    /**
+     * Returns the paths of a directory's HCL files: those on disk, and new ones that exist only in the editor.
+     *
+     * @param base the directory that the names in {@code onDisk} are relative to
+     */
     private List<Path> withUnsaved(Path directory, Path base, List<SourceFile> onDisk) {
         SortedSet<Path> files = new TreeSet<>();
         for (SourceFile source : onDisk) {
@@ -123,10 +133,10 @@ public final class TopologySketches {
                 .flatMap(Optional::stream)
                 .map(FileSketch::of)
                 .toList();
-        return new ModuleSketch(directory, sketches, false);
+        return new ModuleSketch(directory, sketches, /* isShipped= */ false);
     }
 
-    /** What is wrong with the files is for the diagnostics to report. */
+    /** Returns a reader whose diagnostics are discarded, because the background checks report the same problems. */
     private TopologyFiles reader() {
         return new TopologyFiles(types, new ArrayList<>(), new Diagnostics());
     }

@@ -33,11 +33,12 @@ public record EditorCursor(List<BlockSketch> blocks, List<ItemSketch> siblings, 
         item.ifPresent(siblings::remove);
         Optional<CursorTarget> target = item.isPresent()
                 ? targetIn(item.get(), text, offset)
-                : Optional.of(new OnItemName(WordSketch.emptyAt(offset), true));
+                : Optional.of(new OnItemName(WordSketch.emptyAt(offset), /* isAlone= */ true));
         return target.map(found -> new EditorCursor(blocks, siblings, found));
     }
 
     private static boolean isInComment(String text, Token comment, int offset) {
+        // The cursor at the end of a comment is still inside it, unless a closing delimiter ends the comment.
         boolean isClosed = text.startsWith("/*", comment.start()) && text.startsWith("*/", comment.end() - 2);
         return comment.start() < offset && (offset < comment.end() || (offset == comment.end() && !isClosed));
     }
@@ -64,7 +65,7 @@ public record EditorCursor(List<BlockSketch> blocks, List<ItemSketch> siblings, 
     private static Optional<CursorTarget> labelAt(BlockSketch block, String text, int offset) {
         if (block.labels().isEmpty()) {
             boolean isInHeader = offset < block.bodyStart().orElse(Integer.MAX_VALUE);
-            return isInHeader ? Optional.of(new OnLabel(WordSketch.emptyAt(offset), block, false)) : Optional.empty();
+            return isInHeader ? Optional.of(new OnLabel(WordSketch.emptyAt(offset), block, /* isQuoted= */ false)) : Optional.empty();
         }
         WordSketch label = block.labels().getFirst();
         boolean isQuoted = text.charAt(label.start() - 1) == '"';

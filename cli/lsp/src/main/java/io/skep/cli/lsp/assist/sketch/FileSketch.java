@@ -12,8 +12,9 @@ import java.util.List;
 import org.eclipse.lsp4j.Location;
 
 /**
- * The blocks and fields of a file. The parser drops what is incomplete, which is just what the user is typing, so a
- * sketch is read from the tokens and keeps it.
+ * An outline of a file's blocks and fields that tolerates syntax errors. The parser drops an incomplete block or field,
+ * but that is exactly what the user is typing and needs help with. So a sketch is built from the tokens, and keeps the
+ * incomplete parts.
  *
  * @param isBalanced whether every bracket and brace is closed, so that the structure is certain
  */
@@ -45,7 +46,7 @@ public record FileSketch(TextDocument document, List<ItemSketch> items, List<Tok
 
     private static List<Token> tokenize(String text) {
         SourceFile source = new SourceFile("", text);
-        // The lexer does not see a byte order mark, but the editor counts it.
+        // The lexer's offsets start after a byte order mark, but the editor counts the mark, so shift the tokens.
         int shift = text.length() - source.text().length();
         return HclSyntax.tokens(source, new Diagnostics()).stream()
                 .map(token -> new Token(token.kind(), token.start() + shift, token.end() + shift))

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 
 /**
  * Groups tokens into blocks and fields, and skips what fits neither. In a file whose brackets do not match, indentation
- * decides where an unclosed one ends:
+ * decides where an unclosed list or block ends:
  *
  * <pre>
  * service "web" {
@@ -20,9 +20,13 @@ import java.util.OptionalInt;
  * </pre>
  */
 final class SketchReader {
-    /** Far deeper than any schema. The rest of such a file is left unread, which bounds the recursion. */
+    /**
+     * The limit on nested blocks, which bounds the recursion and is far deeper than any schema. If a file nests deeper,
+     * the rest of it is not read.
+     */
     private static final int MAX_DEPTH = 64;
 
+    /** The indentation of a token that does not start its line. */
     private static final int NOT_FIRST_ON_LINE = Integer.MAX_VALUE;
 
     private final String text;
@@ -51,7 +55,7 @@ final class SketchReader {
     List<ItemSketch> readFile() {
         List<ItemSketch> items = new ArrayList<>();
         while (!isAt(TokenKind.END)) {
-            readItemOrSkip(items, 0);
+            readItemOrSkip(items, /* depth= */ 0);
         }
         return items;
     }
@@ -125,7 +129,10 @@ final class SketchReader {
         return new FieldSketch(name, value, read, open.isEmpty() ? current().start() : endOfUnclosed());
     }
 
-    /** Also gives up on what was left open inside, such as the parenthesis in <code>"${lower(}"</code>. */
+    /**
+     * Pops the open brackets up to the one that the token closes. This drops any bracket that was left open inside it,
+     * such as the parenthesis in <code>"${lower(}"</code>.
+     */
     private static void closeInnermost(Token closing, Deque<TokenKind> open) {
         while (!open.isEmpty()) {
             if (closes(closing, open.pop())) {
@@ -143,6 +150,10 @@ final class SketchReader {
         };
     }
 
+    /**
+     * Returns whether the indentation shows that the current token is beyond the field. Always false in a balanced
+     * file.
+     */
     private boolean isPastField(int fieldIndentation) {
         if (isBalanced || indentation() == NOT_FIRST_ON_LINE) {
             return false;
@@ -152,6 +163,10 @@ final class SketchReader {
                 : (isAtField() || isAtBlock()) && indentation() <= fieldIndentation;
     }
 
+    /**
+     * Returns whether the indentation shows that the current token is beyond the block. Always false in a balanced
+     * file.
+     */
     private boolean isPastBlock(int blockIndentation, int depth) {
         if (isBalanced || indentation() == NOT_FIRST_ON_LINE) {
             return false;
@@ -164,7 +179,11 @@ final class SketchReader {
         return startsSibling && indentation() <= blockIndentation;
     }
 
-    /** After an unclosed <code>${</code>, the lexer takes the block's brace for the end of that sequence. */
+    /**
+     * Returns whether the current token is a closing brace in the text. After an unclosed <code>${</code>, the lexer
+     * reports the block's brace as the end of that interpolation, so such a token counts too. An empty one does not,
+     * because the lexer made it up.
+     */
     private boolean isAtClosingBrace() {
         return isAt(TokenKind.BRACE_CLOSE)
                 || (isAt(TokenKind.SEQUENCE_CLOSE)
@@ -183,7 +202,9 @@ final class SketchReader {
         return isAt(TokenKind.NAME) && tokens.get(index + 1).kind() == next;
     }
 
-    /** What is unclosed ends with the line before the current token, or with the file. */
+    /**
+     * Returns where an unclosed block or value ends: at the end of the line before the current token, or of the file.
+     */
     private int endOfUnclosed() {
         Token previous = tokens.get(index - 1);
         return previous.kind() == TokenKind.NEWLINE && !isAt(TokenKind.END)

@@ -10,7 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what the cursor is on in the value of a field, from the tokens before it. */
+/**
+ * Finds what the cursor is on in the value of a field, from the tokens before the cursor. Token 0 is the field's equals
+ * sign, so the value starts at token 1.
+ */
 final class ValueScanner {
     private final String text;
     private final FieldSketch field;
@@ -39,7 +42,11 @@ final class ValueScanner {
         };
     }
 
-    /** A name that ends at the cursor is still being typed. An empty token is one that the lexer made up to close a string. */
+    /**
+     * Returns the index of the first token that the cursor has not passed. Two kinds of token are not passed although
+     * they end at the cursor: a name, which the user may still be typing, and an empty token, which the lexer made up
+     * to close a string.
+     */
     private int firstTokenNotPassed() {
         for (int index = 0; index < tokens.size(); index++) {
             Token token = tokens.get(index);
@@ -64,17 +71,25 @@ final class ValueScanner {
         return open;
     }
 
+    /**
+     * Returns the string that opens at token {@code quote}, if it has no template and is the field's value or an
+     * element of its list.
+     */
     private Optional<CursorTarget> plainString(int quote, Deque<Integer> open) {
         int closing = kindAt(quote + 1) == TokenKind.TEXT ? quote + 2 : quote + 1;
         if (kindAt(closing) != TokenKind.QUOTE_CLOSE || !startsValue(quote, open)) {
             return Optional.empty();
         }
         int start = tokens.get(quote).end();
-        // An unclosed string runs to the end of the line, which completing it must not replace.
+        // An unclosed string runs to the end of the line. End the word at the cursor then, so that a completion does
+        // not replace the rest of the line.
         int end = textAt(closing).isEmpty() ? offset : tokens.get(closing).start();
         return Optional.of(new OnString(new WordSketch(text.substring(start, end), start, end), field));
     }
 
+    /**
+     * Returns whether the token at an index starts the field's value or, if that value is a list, one of its elements.
+     */
     private boolean startsValue(int index, Deque<Integer> open) {
         int previous = index - 1;
         while (kindAt(previous) == TokenKind.NEWLINE) {
@@ -84,6 +99,7 @@ final class ValueScanner {
         return previous == 0 || (isInOuterList && (previous == 1 || kindAt(previous) == TokenKind.COMMA));
     }
 
+    /** Returns whether the token at an index starts an entry of the object that opens at token {@code brace}. */
     private boolean isObjectKey(int brace, int index) {
         int first = brace + 1;
         while (kindAt(first) == TokenKind.NEWLINE) {
@@ -124,7 +140,10 @@ final class ValueScanner {
         return previous.isClosing() || previous == TokenKind.NUMBER || (previous == TokenKind.NAME && !isKeyword);
     }
 
-    /** Walks back over {@code host.web[0].} to its names. Returns empty if it starts with no name, as in {@code f().}. */
+    /**
+     * Returns the names before a word: {@code host} and {@code web} after {@code host.web[0].}, and an empty list if no
+     * dot precedes the word. Returns an empty optional if the chain does not start with a name, as in {@code f().}.
+     */
     private Optional<List<String>> qualifiersBefore(int wordIndex) {
         Deque<String> names = new ArrayDeque<>();
         int index = wordIndex - 1;
