@@ -29,9 +29,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Handles a swarm's only manager after its host got a new address. Other nodes rejoin after such a move, but the only
- * manager has no manager to join through. The old address does no harm while the manager is alone, so skep updates the
- * address once workers are cut off or a node is about to join.
+ * Decides when a swarm's only manager must advertise a new IP address. Any other node rejoins the swarm after its host
+ * gets a new IP address, but the only manager has no manager to join through.
+ *
+ * <p>A refresh calls {@link #observe}, which records up to three findings. {@link ObservedNode} reads them back.
+ *
+ * <ul>
+ *   <li><em>Moved:</em> the engine advertises an IP address that its host no longer has, and no worker is ready.
+ *   <li><em>Stale:</em> the swarm knows the manager by a previous IP address. A moved manager is always stale. So is one
+ *       whose engine has the right address while the Raft log keeps the old one, as after a restore on another host.
+ *       {@link NodeDocument#STALE_ADDRESS} is the key of that address, and {@link ObservedNode#formerAddress} reads it.
+ *   <li><em>Workers cut off:</em> the manager is stale, and at least one worker is not ready.
+ * </ul>
+ *
+ * <p>The update restarts the manager's tasks, and an old address does no harm while no other node needs it. So a plan
+ * adds {@link UpdateManagerAddress} only in the cases that {@link #updateSteps} and {@link #stepsBeforeJoin} list.
+ *
+ * <p>The type {@link Address} and the methods {@code target.address()} and {@code change.address()} mean a resource's
+ * address, such as {@code node.alpha}. Every other address here is an IP address.
  */
 public final class OnlyManagerAddress {
 
@@ -43,13 +58,13 @@ public final class OnlyManagerAddress {
 
     private OnlyManagerAddress() {}
 
-    /** Returns the observed values of the only manager, with what is wrong about its address. */
+    /** Returns the only manager's observed values, plus the findings that the class comment lists. */
     static Entries observe(
             ReadContext context, RefreshTarget target, EngineReader manager, Membership membership, Entries values)
             throws RemoteException, InterruptedException {
-        boolean lost = AdvertiseAddress.hasLostAddress(
+        boolean hostLacksAddress = AdvertiseAddress.hasLostAddress(
                 context, target.address().host(), membership, target.desired().orElse(target.spec()));
-        if (!lost && !isStale(values)) {
+        if (!hostLacksAddress && !isStale(values)) {
             return values;
         }
         Set<String> stored = NodeOutputs.nodesById(context).keySet();
@@ -57,17 +72,20 @@ public final class OnlyManagerAddress {
                 .filter(entry -> !entry.isManager() && stored.contains(entry.id()))
                 .map(NodeView::isReady)
                 .toList();
-        // A worker that is ready proves that the address works, for example through NAT.
-        Entries result = lost && !workersReady.contains(true)
+        // A ready worker proves that the advertised address works although the host lacks it, for example through NAT.
+        boolean moved = hostLacksAddress && !workersReady.contains(true);
+        Entries result = moved
                 ? values.with(MOVED, Values.bool(true))
                         .with(NodeDocument.STALE_ADDRESS, Values.text(membership.address()))
                 : values;
-        return isStale(result) && workersReady.contains(false) ? result.with(CUT_OFF, Values.bool(true)) : result;
+        boolean workersCutOff = isStale(result) && workersReady.contains(false);
+        return workersCutOff ? result.with(CUT_OFF, Values.bool(true)) : result;
     }
 
     /**
-     * Revises the differences of a node. If the only manager has moved, its address attributes are updated in place. If
-     * workers are cut off from it, an added difference makes the plan update its address.
+     * Revises the differences between a node and its spec. A changed address attribute normally replaces the node, but
+     * a moved manager is updated in place. If workers are cut off, this adds a difference, so that the plan updates the
+     * manager even if the topology is unchanged.
      */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
         ObservedNode node = ObservedNode.of(observed);
@@ -76,12 +94,24 @@ public final class OnlyManagerAddress {
                 node.moved() && ADDRESS_ATTRIBUTES.contains(difference.path()) ? difference.inPlace() : difference));
         if (node.workersCutOff()) {
             revised.add(new Difference(
-                    NodeDocument.STALE_ADDRESS, observed.get(NodeDocument.STALE_ADDRESS), Value.NOTHING, false));
+                    NodeDocument.STALE_ADDRESS,
+                    observed.get(NodeDocument.STALE_ADDRESS),
+                    Value.NOTHING,
+                    /* forcesReplacement= */ false));
         }
         return revised;
     }
 
-    /** Returns the step that an update of a node starts with, if it is the only manager and needs its new address. */
+    /**
+     * Returns the step that updates the manager's address as part of its own node's update. That happens in three cases:
+     *
+     * <ul>
+     *   <li>Workers are cut off.
+     *   <li>The manager is stale, and an earlier apply left a change of this node unfinished ("pending"). That apply may
+     *       have been interrupted halfway through the update of the address.
+     *   <li>The topology changes one of the manager's address attributes.
+     * </ul>
+     */
     static List<Step> updateSteps(Change.Update change, PlanContext context) {
         boolean needed = ObservedNode.of(change.before()).workersCutOff()
                 || (isStale(change.before()) && context.isPending(change.address()))
@@ -89,7 +119,11 @@ public final class OnlyManagerAddress {
         return needed ? List.of(step(change.address(), change.address(), context)) : List.of();
     }
 
-    /** Returns the step that precedes a join, if the node would otherwise be sent to the manager's previous address. */
+    /**
+     * Returns the step that updates the manager's address before another node joins, if the manager has moved or its
+     * workers are cut off. A manager that is merely stale gets no step here, because the join's own steps redirect the
+     * new node and then correct the Raft log.
+     */
     static List<Step> stepsBeforeJoin(Address node, PlanContext context) {
         return StaleAddress.planned(context)
                 .filter(manager -> context.observed(manager) instanceof Observed.Present(Entries values, Entries _)
@@ -99,6 +133,7 @@ public final class OnlyManagerAddress {
                 .orElse(List.of());
     }
 
+    /** Creates the step, as part of the change of {@code node}: the manager itself, or a node that is about to join. */
     private static Step step(Address node, Address manager, PlanContext context) {
         return new UpdateManagerAddress(
                 node,

@@ -24,7 +24,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The spec of a secret or config. A {@code raw} component holds a field as it is, to tell whether it is sensitive. */
+/**
+ * The spec of a secret or config.
+ *
+ * @param unknown the field {@code unknown = true}, which marks an imported secret whose content Swarm does not reveal. It
+ *     has nothing to do with values that are known only after apply, which {@link #isKnown} tests for.
+ * @param driver the {@code driver} block of a secret whose content a plugin supplies; empty if there is none
+ * @param rawBase64 the field {@code base64} again, as a {@link Value}, whose type shows whether the field is sensitive
+ * @param rawLabels the field {@code labels} as a {@link Value}, so that a step can resolve the labels without the content
+ */
 record ContentSpec(
         MaybeKnown<String> value,
         MaybeKnown<String> base64,
@@ -37,6 +45,7 @@ record ContentSpec(
     /** Leaves room for a hyphen and the digest within the swarm's limit of 64 characters. */
     private static final int MAX_PREFIX_LENGTH = 63 - DIGEST_LENGTH;
 
+    /** The name of the field that marks an imported secret whose content skep does not have. */
     static final String UNKNOWN = "unknown";
 
     private static final Type TEXT = new Type.Text();
@@ -55,8 +64,8 @@ record ContentSpec(
                     .replacing()))
             .withBlock(
                     "driver",
-                    false,
-                    false,
+                    /* required= */ false,
+                    /* repeated= */ false,
                     Schema.of(
                             optional("name", TEXT, "The secret driver plugin that supplies the content.")
                                     .replacing(),
@@ -92,13 +101,19 @@ record ContentSpec(
         }
         if (kind == ContentKind.SECRET) {
             Stream.of("value", "base64")
-                    .filter(name -> block.body().get(name) instanceof Value.Text)
+                    .filter(name -> isPlainText(block.body().get(name)))
                     .forEach(name -> error.accept("would appear in plain text in every plan and state. Set " + name
                             + " from a sensitive variable, or use sensitive(file(\"...\"))."));
         }
+        // Only plain text is checked here. A sensitive value, or one that is known only after apply, is no Value.Text.
         if (of(block.body()).rawBase64 instanceof Value.Text(String text) && !isBase64(text)) {
             error.accept("has a base64 attribute that is not valid base64.");
         }
+    }
+
+    /** Returns whether a value is a known string that is not sensitive. A sensitive string is a {@link Value.Secret}. */
+    private static boolean isPlainText(Value value) {
+        return value instanceof Value.Text;
     }
 
     private static boolean isBase64(String text) {
@@ -128,7 +143,7 @@ record ContentSpec(
         return digest(first, lineage).equals(digest(second, lineage));
     }
 
-    /** Returns whether the spec's content is known at plan time. */
+    /** Returns whether no field of the spec is known only after apply. The field {@link #UNKNOWN} plays no part in this. */
     static boolean isKnown(Entries spec) {
         return spec.entries().values().stream().noneMatch(Value.Later.class::isInstance);
     }

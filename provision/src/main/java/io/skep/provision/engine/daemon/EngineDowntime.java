@@ -16,23 +16,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The only way for an engine's step to restart or stop it. It refuses what the plan did not declare, and starts the containers that
- * the restart stopped.
+ * Restarts or stops an engine on behalf of a step. Steps have no other way to do so, and get an instance from {@link #around}.
+ *
+ * <p>If the engine is in use and the plan did not declare a restart, this class refuses the restart. Otherwise it lists the
+ * running standalone containers in a file on the host, and starts those containers again afterward.
  */
 public final class EngineDowntime {
 
-    /** Makes the next plan name a restart that an apply has refused. A reboot, which is a restart too, removes it. */
+    /**
+     * An empty file on the host, which an apply creates when it refuses a restart that its plan did not declare. The next
+     * refresh finds the file, so the next plan includes the restart. The file is under {@code /run} so that a reboot, which
+     * restarts the engine too, removes it.
+     */
     public static final String RESTART_MARKER = "/run/skep-restart-due";
 
     /** The files that {@link #around} may read. */
     public static final List<String> READ_PATHS = List.of(RESTART_MARKER, StandaloneContainers.RECORD);
 
-    /** The restart scripts exit alike when the engine fails and when they give up on it, which takes at least this long. */
+    /**
+     * The shortest time that a restart script waits for the engine. The scripts have one exit code for an engine that failed and
+     * for one that is too slow. So a failure that took at least this long is reported as a timeout.
+     */
     private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(30);
 
     private final EngineHost host;
     private final EngineStatus status;
-    private boolean recorded;
+
+    /** Whether {@link StandaloneContainers#RECORD} lists containers to start after the work, from this run or an interrupted one. */
+    private boolean containersRecorded;
 
     /** The part of a step that may restart the engine. It returns the step's outputs. */
     @FunctionalInterface
@@ -46,18 +57,21 @@ public final class EngineDowntime {
     }
 
     /**
-     * Does the work, and then starts the containers that it or an interrupted run has stopped, even if the work has failed.
+     * Runs the work, and then starts the stopped standalone containers, even if the work has failed. That includes containers
+     * that an earlier, interrupted run left stopped.
      *
-     * @param reader has prefetched {@link #READ_PATHS}
+     * @param reader a connection that has prefetched {@link #READ_PATHS}
      * @param status the engine's status before the work
      */
     public static Entries around(EngineHost host, ReadOnlyConnection reader, EngineStatus status, Work work)
             throws RemoteException, InterruptedException {
         EngineDowntime downtime = new EngineDowntime(host, status);
-        boolean mayHaveContainers =
-                status.hasContainers() || (status.installed() && status.daemon().isEmpty());
-        downtime.recorded = mayHaveContainers && StandaloneContainers.isRecorded(reader);
-        boolean settlesMarker = downtime.isDeclared() && isRestartDue(reader, status);
+        // An engine that does not respond cannot say whether it has containers, so assume that it may.
+        boolean notResponding = status.installed() && status.daemon().isEmpty();
+        boolean mayHaveContainers = status.hasContainers() || notResponding;
+        downtime.containersRecorded = mayHaveContainers && StandaloneContainers.isRecorded(reader);
+        // If an earlier apply refused a restart and this step declares one, the marker goes once the work has succeeded.
+        boolean removesMarker = downtime.isDeclared() && isRestartDue(reader, status);
         Entries outputs;
         try {
             outputs = work.run(downtime);
@@ -70,13 +84,15 @@ public final class EngineDowntime {
             throw failure;
         }
         downtime.startContainers();
-        if (settlesMarker) {
+        if (removesMarker) {
             EngineFiles.requireSuccess(host.connection().run(TlsFiles.removeCommand(RESTART_MARKER)));
         }
         return outputs;
     }
 
-    /** Returns whether an apply has refused a restart, and none has made up for it. */
+    /**
+     * Returns whether the engine is in use and still needs a restart that an earlier apply refused. See {@link #RESTART_MARKER}.
+     */
     public static boolean isRestartDue(ReadOnlyConnection reader, EngineStatus status)
             throws RemoteException, InterruptedException {
         return status.isInUse() && reader.download(RESTART_MARKER).isPresent();
@@ -100,30 +116,36 @@ public final class EngineDowntime {
         }
     }
 
-    /** A step without effects may have the refresh's status, and someone may have started a container since. */
+    /**
+     * Returns whether the engine has containers or is in a swarm. In a step that declares no effect, {@code status} may date from
+     * the refresh, and a user may have started a container since then. So if the engine was idle, this reads its status again.
+     */
     private boolean isInUse() throws RemoteException, InterruptedException {
         return status.isInUse()
                 || (status.daemon().isPresent() && host.readStatus().isInUse());
     }
 
-    /** Must precede anything that may stop the engine's containers, such as a package's script or a reboot. */
+    /**
+     * Checks that the plan declared the downtime, and records the running containers. Call this before anything that may stop the
+     * engine's containers, such as a package's script or a reboot.
+     */
     public void begin() throws RemoteException, InterruptedException {
         checkDeclared();
         if (status.hasContainers()) {
             new StandaloneContainers(host).record();
-            recorded = true;
+            containersRecorded = true;
         }
     }
 
     private void startContainers() throws RemoteException, InterruptedException {
-        if (recorded) {
+        if (containersRecorded) {
             new StandaloneContainers(host).startAfterRestart();
         }
     }
 
     /** Starts or restarts the engine. Returns the problem if it does not come up as the spec describes. */
     public Optional<String> restartAndVerify(EngineSpec spec) throws RemoteException, InterruptedException {
-        return restartAndVerify(spec, false);
+        return restartAndVerify(spec, /* reopenSockets= */ false);
     }
 
     /**
@@ -154,6 +176,7 @@ public final class EngineDowntime {
             return Optional.of("it was not up after " + waited.toSeconds() + " s " + TimeLimits.HINT + ". Its log: "
                     + host.readFailureLog());
         }
+        // Only the script that reopens the sockets prints to standard output: the socket unit's log, if that unit fails.
         if (!output.isSuccess() && !output.stdout().isBlank()) {
             return Optional.of(
                     "its socket could not be opened: " + output.stdout().strip());

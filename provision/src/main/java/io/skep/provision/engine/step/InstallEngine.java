@@ -40,8 +40,9 @@ import tools.jackson.databind.JsonNode;
  * written first, so that the engine never starts without them. The step verifies the running version, not the package
  * version. If the spec requests it, a failed version change is rolled back.
  *
- * @param nodeAddress the address of the swarm node whose steps follow, such as {@code node.x}, or empty if there is
- *     none; after a rollback those steps reactivate the node and report the failure, so this step succeeds
+ * @param nodeAddress the swarm node whose steps follow this one, such as {@code node.x}, or empty if there is none.
+ *     This step only tests whether it is empty. After a rollback, the node's steps reactivate the node and report the
+ *     failure, so this step must succeed. Without a node, this step reports the failure itself.
  * @param previousVersion the version to roll back to, even if the new packages are already installed, or empty if no engine ran
  *     before
  */
@@ -54,7 +55,7 @@ public record InstallEngine(
 
     /** Creates a step with no swarm node after it and no version to roll back to. */
     public InstallEngine(Address address, Entries spec) {
-        this(address, spec, "", "");
+        this(address, spec, /* nodeAddress= */ "", /* previousVersion= */ "");
     }
 
     @Override
@@ -84,6 +85,7 @@ public record InstallEngine(
                 host, snapshot.reader(), before, downtime -> installAndVerify(host, snapshot, before, downtime));
     }
 
+    /** Installs the packages if necessary, then verifies the engine, and rolls back if that fails and is allowed. */
     private Entries installAndVerify(
             EngineHost host, EngineSnapshot snapshot, EngineStatus before, EngineDowntime downtime)
             throws RemoteException, InterruptedException {
@@ -92,28 +94,24 @@ public record InstallEngine(
         EngineSpec desired = EngineSpec.of(resolved);
         Optional<String> version = desired.version().known();
         EngineStatus after = before;
-        boolean alreadyInstalled = !isRequired(host, before, desired);
-        if (!alreadyInstalled) {
+        boolean firstInstall = !before.installed();
+        boolean installsPackages = isRequired(host, before, desired);
+        if (installsPackages) {
             downtime.checkDeclared();
             checkNoSnap(host, before);
             HostFacts facts = host.facts();
             EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
-            if (before.installed()) {
-                // The new packages may pull in other packages that reload the system's settings, so preserve IP
-                // forwarding first.
-                Forwarding.keep(host);
-            } else {
+            if (firstInstall) {
                 writeInitialSettings(host, snapshot, before, resolved);
+            } else {
+                // The new packages may pull in others that reload the system's settings, which can turn forwarding off.
+                Forwarding.keep(host);
             }
             try {
-                install(
-                        new VersionChangeCheck(host, snapshot.reader(), before, desired),
-                        downtime,
-                        installer,
-                        facts,
-                        version);
+                VersionChangeCheck versionChange = new VersionChangeCheck(host, snapshot.reader(), before, desired);
+                install(versionChange, downtime, installer, facts, version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -133,24 +131,23 @@ public record InstallEngine(
         boolean isSameVersion =
                 desired.allowsVersion(previousVersion) && EngineVersion.matches(previousVersion, after.binaryVersion());
         boolean canRollBack = !previousVersion.isEmpty() && desired.rollsBack() && !isSameVersion;
-        // Verify the engine after a first installation, when a rollback is possible, or when a working engine got new
-        // packages or needs a restart. An existing engine that was not running is otherwise not verified here, because
-        // it may need the settings from the next step before it can start.
-        if (!before.installed()
-                || canRollBack
-                || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
-            // If an interrupted run installed the engine, the engine may have dropped out of its swarm since. The node
-            // in the plan shows that it should be a member.
-            boolean swarmMember = PreviousEngine.isInSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
+        boolean changesWorkingEngine = before.isOperational() && (installsPackages || before.needsRestart());
+        // An existing engine that was down may need the next step's settings before it can start. So it is verified
+        // here only if a rollback is possible.
+        if (firstInstall || canRollBack || changesWorkingEngine) {
+            boolean nodeStepsFollow = !nodeAddress.isEmpty();
+            // If an interrupted run installed the packages, the engine may have dropped out of its swarm since. The
+            // node's steps in the plan then show that the engine should be a member.
+            boolean swarmMember = PreviousEngine.isInSwarm(before) || (!installsPackages && nodeStepsFollow);
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                after = verifyRunning(host, downtime, after, desired, !before.installed());
+                after = verifyRunning(host, downtime, after, desired, firstInstall);
                 previousEngine.checkMembership(after);
             } catch (UserError e) {
                 if (!canRollBack) {
                     throw e;
                 }
-                return previousEngine.rollBack(downtime, resolved, e, !nodeAddress.isEmpty());
+                return previousEngine.rollBack(downtime, resolved, e, /* reportedLater= */ nodeStepsFollow);
             }
         }
         return EngineOutputs.clearRollbackReason(host.outputs(desired, after), context.outputs(address));
@@ -168,7 +165,7 @@ public record InstallEngine(
         }
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         if (tls.isPresent()) {
-            tls.get().check(host.name(), host.facts(), false);
+            tls.get().check(host.name(), host.facts(), /* installed= */ false);
         }
         EngineFiles current = snapshot.files();
         if (!current.daemonJson().isEmpty() && !before.changePending()) {
@@ -176,12 +173,14 @@ public record InstallEngine(
                     host,
                     snapshot.reader(),
                     current.daemonJson(),
-                    OriginalSettings.withTakeovers(resolved, Set.of(), Entries.NONE, false));
+                    OriginalSettings.withTakeovers(resolved, Set.of(), Entries.NONE, /* resumed= */ false));
         }
+        // A new engine gets skep's default log limits, unless a dockerd flag configures logging.
         Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(current))
                 ? resolved
                 : LogLimit.withDefault(resolved, current.daemonJson());
-        host.write(host.desiredFiles(current, initialSpec, Entries.NONE, before.changePending()), current);
+        boolean renewCertificate = before.changePending();
+        host.write(host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate), current);
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
@@ -204,7 +203,7 @@ public record InstallEngine(
 
     /**
      * Performs the part of an upgrade that does not affect the running engine: uploads or downloads the packages and
-     * checks that the version is available. Fails if the upgrade itself would fail.
+     * checks that the version is available. Fails if the upgrade itself would fail. Tries twice, like {@link #install}.
      */
     public static void prepareUpgrade(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
@@ -215,20 +214,21 @@ public record InstallEngine(
         Optional<String> version = desired.version().known();
         VersionChangeCheck versionChange = new VersionChangeCheck(host, host.connection(), status, desired);
         if (!(installer instanceof EngineInstaller.FromFile)) {
-            AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
+            AvailableVersions cached =
+                    AvailableVersions.query(host, installer, facts, version, /* forceUpdate= */ false);
             if (cached.isInstallable()) {
-                cached.deliverFromCache(host, "share");
-                if (cached.tryDownload(host, "download").isEmpty()) {
+                cached.deliverFromCache(host, /* id= */ "share");
+                if (cached.tryDownload(host, /* id= */ "download").isEmpty()) {
                     versionChange.check(cached.versionToInstall());
                     return;
                 }
             }
         }
-        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
+        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, /* forceUpdate= */ true);
         updated.checkAvailable(host.name());
         versionChange.check(updated.versionToInstall());
-        updated.deliverFromCache(host, "share-anew");
-        Optional<String> failure = updated.tryDownload(host, "download-again");
+        updated.deliverFromCache(host, /* id= */ "share-anew");
+        Optional<String> failure = updated.tryDownload(host, /* id= */ "download-again");
         if (failure.isPresent()) {
             throw new UserError(host.name() + ": the Docker Engine packages cannot be downloaded: " + failure.get());
         }
@@ -291,6 +291,11 @@ public record InstallEngine(
                 + ", or change the engine manually");
     }
 
+    /**
+     * Installs the packages, first with the host's present package index and, if that fails, with an updated index.
+     * Strings such as "share" (for the package cache that hosts share) are IDs for {@link #runDetached}. The second
+     * attempt has its own IDs, such as "share-anew", because a repeated ID would return the first attempt's result.
+     */
     private static void install(
             VersionChangeCheck versionChange,
             EngineDowntime downtime,
@@ -301,10 +306,11 @@ public record InstallEngine(
         EngineHost host = versionChange.host();
         uploadFile(host, installer);
         if (!(installer instanceof EngineInstaller.FromFile)) {
-            AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
+            AvailableVersions cached =
+                    AvailableVersions.query(host, installer, facts, version, /* forceUpdate= */ false);
             if (cached.isInstallable()) {
                 versionChange.check(cached.versionToInstall());
-                cached.deliverFromCache(host, "share");
+                cached.deliverFromCache(host, /* id= */ "share");
                 downtime.begin();
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
@@ -312,10 +318,10 @@ public record InstallEngine(
             }
         }
         // The package index can be less than a day old and still be out of date.
-        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
+        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, /* forceUpdate= */ true);
         updated.checkAvailable(host.name());
         versionChange.check(updated.versionToInstall());
-        updated.deliverFromCache(host, "share-anew");
+        updated.deliverFromCache(host, /* id= */ "share-anew");
         downtime.begin();
         CommandResult result = runDetached(host, "install-anew", updated.installCommand());
         if (!result.isSuccess()) {
@@ -336,25 +342,28 @@ public record InstallEngine(
     private static EngineStatus verifyRunning(
             EngineHost host, EngineDowntime downtime, EngineStatus status, EngineSpec desired, boolean firstInstall)
             throws RemoteException, InterruptedException {
+        // Only a first installation has written the desired settings. An existing engine gets them in a later step.
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
         Optional<String> version = desired.version().known();
         boolean restarts = !status.isOperational() || status.needsRestart();
-        Optional<String> problem = restarts ? downtime.restart(expected, false) : host.checkHealth(status, expected);
+        Optional<String> problem =
+                restarts ? downtime.restart(expected, /* reopenSockets= */ false) : host.checkHealth(status, expected);
         EngineStatus verified = status;
         if (restarts && problem.isEmpty()) {
-            // A manager reports its status only once it has found its leader. The container starts in the meantime.
+            // A restarted manager reports its status only once it has found its leader. To use that time, run the test
+            // container first. A problem with the status still takes precedence.
             Optional<String> containerProblem = host.checkContainer();
             verified = host.readStatus();
             problem = host.checkRunning(verified, expected).or(() -> containerProblem);
         }
         if (problem.isPresent() && expected.listenAddress().isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
-            problem = downtime.restartAndVerify(expected, true);
+            problem = downtime.restartAndVerify(expected, /* reopenSockets= */ true);
             verified = problem.isEmpty() ? host.readStatus() : verified;
         }
         if (problem.isPresent()) {
             throw firstInstall
-                    ? downtime.rollBack(problem.get(), false, false)
+                    ? downtime.rollBack(problem.get(), /* restart= */ false, /* reopenSockets= */ false)
                     : new UserError(host.name() + ": Docker Engine is not running correctly: " + problem.get());
         }
         String running = verified.daemon().map(EngineStatus.Running::version).orElse("");
@@ -369,6 +378,7 @@ public record InstallEngine(
         return verified;
     }
 
+    /** Runs a command that outlives the connection. Within one step, each {@code idSuffix} runs only once. */
     static CommandResult runDetached(EngineHost host, String idSuffix, Command command)
             throws RemoteException, InterruptedException {
         String id = host.context().stepId() + "-" + idSuffix;
@@ -415,8 +425,8 @@ public record InstallEngine(
         }
 
         /**
-         * The next version first starts with the current {@code daemon.json}, even if the plan also removes a key. An engine
-         * that is down is the exception: it gets its settings first, and another version may be its only repair.
+         * Fails if the next version rejects a key of the current {@code daemon.json}, with which it first starts even if the plan
+         * removes the key. An engine that is down is not checked: it gets its settings first, and may need this version as a repair.
          */
         private void checkSettingsAccepted(Optional<String> nextVersion) throws RemoteException, InterruptedException {
             List<String> refused = DaemonKeys.refusedAfterChange(status.binaryVersion(), nextVersion.orElse(""));
@@ -442,8 +452,8 @@ public record InstallEngine(
         private void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
             Optional<EngineStatus.Running> engineWithData = status.daemon()
                     .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
-                    .filter(running -> !Topic.CONTAINERD_STORE.excludes(running.version()));
-            Optional<String> olderVersion = nextVersion.filter(Topic.CONTAINERD_STORE::excludes);
+                    .filter(running -> !isOlderThan29(running.version()));
+            Optional<String> olderVersion = nextVersion.filter(VersionChangeCheck::isOlderThan29);
             if (engineWithData.isEmpty() || olderVersion.isEmpty() || isStoreConfigured()) {
                 return;
             }
@@ -453,6 +463,10 @@ public record InstallEngine(
                     + olderVersion.get()
                     + " would start without them. Set options = { features = { containerd-snapshotter = true } }"
                     + " to keep using that store, or set the feature to false to use the classic store");
+        }
+
+        private static boolean isOlderThan29(String version) {
+            return Topic.CONTAINERD_STORE.excludes(version);
         }
 
         private boolean isStoreConfigured() throws RemoteException, InterruptedException {

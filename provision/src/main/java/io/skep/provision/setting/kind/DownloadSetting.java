@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A file that the host fetches. Its checksum stands for its content, so neither a plan nor the state holds that. */
+/**
+ * The {@code download} block: a file that the host fetches from a URL. skep compares the file by its checksum, so the
+ * file's content is in neither a plan nor the state.
+ */
 record DownloadSetting(
         Optional<String> path,
         Optional<String> url,
@@ -31,6 +34,11 @@ record DownloadSetting(
         Optional<String> mode)
         implements Setting {
 
+    /**
+     * The block's definition. A download can take minutes, so it runs {@link Trait#DETACHED} from the SSH connection.
+     * {@code controlledBy} marks {@code url} as a field that only says how to get the file, so a new URL with the same
+     * checksum changes nothing on the host.
+     */
     static final SettingKind KIND = SettingKind.of(
                     Kinds.DOWNLOAD,
                     "downloads",
@@ -56,6 +64,11 @@ record DownloadSetting(
         return new FileOwner(owner, group, mode);
     }
 
+    /**
+     * Returns the name of the undo record in which the host keeps what was at a path before skep took the path over.
+     *
+     * @param claim the path of the file
+     */
     @Override
     public String record(String claim) {
         return ClaimedFile.at(claim).record();
@@ -84,6 +97,8 @@ record DownloadSetting(
     public boolean observe(SettingObservation seen) {
         Optional<HostFile> found = seen.facts().file(file().path());
         found.ifPresent(present -> {
+            // A regular file's fingerprint starts with its checksum. Anything else, such as a link, is described in
+            // words, which then show as a difference from the desired checksum.
             String digest = present.isRegular() ? present.fingerprint().split(" ", 2)[0] : present.describe();
             seen.setText("sha256", digest, digest::equalsIgnoreCase);
             FileOwner.observe(seen, present);
@@ -98,17 +113,22 @@ record DownloadSetting(
         FileOwner wanted = ownership().withoutIgnored(change, found);
         String digest = sha256.orElse("").toLowerCase(Locale.ROOT);
         ownership().check(change, there);
-        if (!file().claim(change)) {
+        // Take the path over, and save any file that is there. This refuses the change if the path is a directory, say.
+        boolean claimed = file().claim(change);
+        if (!claimed) {
             return;
         }
-        if ((found.isEmpty() || !change.ignores("sha256"))
-                && file().noteAndCompare(change, HostFile.withDigest(digest))) {
+        // With sha256 in ignore_changes, only a missing file is downloaded.
+        boolean managesContent = found.isEmpty() || !change.ignores("sha256");
+        // noteAndCompare puts the desired checksum into the undo record, and returns true if the host's file differs.
+        boolean mustDownload = managesContent && file().noteAndCompare(change, HostFile.withDigest(digest));
+        if (mustDownload) {
             if (!change.facts().has("program", "wget")) {
                 change.requireProgram("curl");
             }
             change.makeParents(there, wanted);
             change.run("stage_download", there, url, digest);
-            change.install(there, wanted, 0644, "");
+            change.install(there, wanted, /* defaultMode= */ 0644, /* validate= */ "");
         } else if (found.filter(HostFile::isRegular).isPresent()) {
             wanted.set(change, there, 0644);
         }
@@ -116,7 +136,7 @@ record DownloadSetting(
 
     @Override
     public void remove(SettingChange change) {
-        file().remove(change, Optional.empty());
+        file().remove(change, /* storedContent= */ Optional.empty());
     }
 
     @Override
@@ -131,6 +151,7 @@ record DownloadSetting(
 
     @Override
     public Setting simulated() {
-        return AssumedSetting.at(this, path, "");
+        // A simulated host downloads nothing, and gets an empty file.
+        return AssumedSetting.at(this, path, /* content= */ "");
     }
 }

@@ -22,13 +22,19 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
- * What the page and the comment show of a plan. It leaves out the topology's source and variables, which a plan stores.
+ * The parts of a plan that a reviewer sees. {@link PlanHtml} renders them as a web page for {@code skep show -html}, and
+ * {@link PlanMarkdown} as a pull request comment for {@code skep show -markdown}. A saved plan also contains the topology's
+ * source and variables, which a review leaves out.
  *
- * @param impact the topics of the impact, followed by the hooks that will run
- * @param warnings the worst last. The detail of each includes its place and its hint.
- * @param sections the changes in {@link AnsiStyle#COLORED} text. The user's own escape characters are escaped in it, so
- *     the color codes tell skep's symbols from text that only looks like them.
- * @param costs the cost estimate as plain text
+ * @param topology the topology's name
+ * @param conclusion the sentence that sums up the plan
+ * @param impact the topics of the plan's impact, followed by a topic that lists the hooks that will run
+ * @param warnings the plan's warnings, with the most serious last. Each warning's {@code detail} is the complete text to
+ *     show: it already includes the position in the topology, and the hint.
+ * @param sections the changes, as text with ANSI color codes. The renderers use those codes to tell skep's own symbols,
+ *     such as {@code +} and {@code -}, from the same characters in a user's value. A value cannot imitate a color code,
+ *     because its control characters are escaped.
+ * @param costs the cost estimate as plain text, if the user gave a price list
  */
 public record PlanReview(
         String topology,
@@ -63,6 +69,7 @@ public record PlanReview(
                         CostView.render(estimate, AnsiStyle.PLAIN).strip())));
     }
 
+    /** Merges the same warning about several hosts into one, with its complete text in the summary and the detail. */
     private static Diagnostic toShown(HostMessages.HostGroup<Diagnostic> group) {
         Diagnostic warning = group.first();
         String detail = warning.subject().map(range -> range + ": ").orElse("")

@@ -20,11 +20,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Says what the body of a block may contain. A driver's schema is loaded only for a block that names that driver. */
+/**
+ * Tells the language server which attributes and nested blocks a block may contain, for completion and hover text. A
+ * driver's schema is loaded only for a block that names that driver.
+ */
 public final class BlockSchemas {
     private final Map<String, BlockType> types = new TreeMap<>();
     private final Map<String, String> descriptions = new TreeMap<>();
     private final BlockShapes shapes;
+
+    /** The schema of a whole topology file, whose nested blocks are the top-level blocks. */
     private final Schema topology;
 
     public BlockSchemas(List<BlockType> blockTypes) {
@@ -34,22 +39,25 @@ public final class BlockSchemas {
             types.put(type.name(), type);
             Schema schema = withDynamic(type.schema())
                     .withAttributes(LanguageBlocks.META_ARGUMENTS)
-                    .withBlock("lifecycle", false, false, LanguageBlocks.LIFECYCLE);
-            topLevel.add(new Nested(type.name(), false, type.hasLabel(), Labels.NONE, schema));
+                    .withBlock("lifecycle", /* required= */ false, /* repeated= */ false, LanguageBlocks.LIFECYCLE);
+            boolean repeated = type.hasLabel();
+            topLevel.add(new Nested(type.name(), /* required= */ false, repeated, Labels.NONE, schema));
         }
         for (BlockEntry entry : LanguageBlocks.all(Backends.types())) {
             descriptions.put(entry.path(), entry.description());
             if (shapes.shape(entry.path()).isPresent()) {
-                topLevel.add(
-                        new Nested(entry.path(), false, !entry.path().equals("skep"), Labels.NONE, entry.schema()));
+                boolean repeated = !entry.path().equals("skep");
+                topLevel.add(new Nested(entry.path(), /* required= */ false, repeated, Labels.NONE, entry.schema()));
             }
         }
-        // The other fields of these are a provider's, which only starting it would tell.
-        Schema resource = LanguageBlocks.RESOURCE.withBlock("lifecycle", false, false, LanguageBlocks.LIFECYCLE);
+        // Provider, resource and data blocks get only the fields that the language defines. To learn a provider's own
+        // fields, skep would have to start the provider, which the language server never does.
+        Schema resource = LanguageBlocks.RESOURCE.withBlock(
+                "lifecycle", /* required= */ false, /* repeated= */ false, LanguageBlocks.LIFECYCLE);
         topology = new Schema(List.of(), topLevel)
-                .withBlock("provider", false, true, LanguageBlocks.PROVIDER)
-                .withBlock("resource", false, true, resource)
-                .withBlock("data", false, true, resource);
+                .withBlock("provider", /* required= */ false, /* repeated= */ true, LanguageBlocks.PROVIDER)
+                .withBlock("resource", /* required= */ false, /* repeated= */ true, resource)
+                .withBlock("data", /* required= */ false, /* repeated= */ true, resource);
     }
 
     Collection<BlockType> types() {
@@ -65,7 +73,7 @@ public final class BlockSchemas {
         return descriptions.getOrDefault(block, "");
     }
 
-    /** Returns how many names a top-level block takes. */
+    /** Returns how many labels a top-level block takes, such as one for {@code service "web"}. */
     int labelCount(FileRole role, String block) {
         if (role == FileRole.TEST) {
             return block.equals("run") ? 1 : 0;
@@ -73,7 +81,11 @@ public final class BlockSchemas {
         return shapes.shape(block).map(BlockShape::labels).orElse(0);
     }
 
-    /** Returns the schema of the innermost of some blocks, or of the file if there are none. It is empty if unknown. */
+    /**
+     * Returns the schema that applies at a position in a file, or an empty schema inside a block that skep does not know.
+     *
+     * @param blocks the blocks around the position, outermost first; empty at the top level of the file
+     */
     Schema inside(FileRole role, List<BlockSketch> blocks) {
         Schema schema = switch (role) {
             case TOPOLOGY -> topology;
@@ -88,7 +100,13 @@ public final class BlockSchemas {
         return schema;
     }
 
-    /** Returns whether an attribute of the innermost block is a resource's own, so that it says what a change does. */
+    /**
+     * Returns whether an attribute configures a resource, as {@code image} does. The hover text of such an attribute says
+     * whether changing it replaces the resource. Meta-arguments such as {@code count} do not configure a resource, and
+     * neither do the attributes of {@code lifecycle} and {@code dynamic} blocks.
+     *
+     * @param blocks the blocks around the attribute, outermost first
+     */
     boolean isOfResource(List<BlockSketch> blocks, Attribute attribute) {
         return !blocks.isEmpty()
                 && types.containsKey(blocks.getFirst().name().text())
@@ -97,6 +115,7 @@ public final class BlockSchemas {
                 && !LanguageBlocks.META_ARGUMENTS.contains(attribute);
     }
 
+    /** Returns a nested block's schema. For a block such as {@code driver "aws"}, the label selects the schema. */
     static Schema bodyOf(Nested nested, String label) {
         return nested.labelled().isEmpty()
                 ? nested.schema()
@@ -111,10 +130,17 @@ public final class BlockSchemas {
             Schema body = withDynamic(nested.schema());
             Labels labels = new Labels(nested.labelled().names(), label -> withDynamic(bodyOf(nested, label)));
             blocks.add(new Nested(nested.name(), nested.required(), nested.repeated(), labels, body));
-            generated.put(nested.name(), LanguageBlocks.DYNAMIC.withBlock("content", true, false, body));
+            generated.put(
+                    nested.name(),
+                    LanguageBlocks.DYNAMIC.withBlock("content", /* required= */ true, /* repeated= */ false, body));
         }
         if (!generated.isEmpty()) {
-            blocks.add(new Nested(TopologyShapes.DYNAMIC, false, true, Labels.of(generated), Schema.EMPTY));
+            blocks.add(new Nested(
+                    TopologyShapes.DYNAMIC,
+                    /* required= */ false,
+                    /* repeated= */ true,
+                    Labels.of(generated),
+                    Schema.EMPTY));
         }
         return new Schema(schema.attributes(), blocks);
     }
