@@ -131,7 +131,7 @@ final class StarterTopology {
                             body.append(HclLiterals.string(source) + " = " + HclLiterals.string(place) + "\n"));
             body.append("}\n");
         }
-        return "# Each plan gives the file's mounts, ports and builds their equivalents in a swarm, and hides its passwords.\n"
+        return "# At every plan, skep translates the file's mounts, ports and builds for a swarm, and hides its passwords.\n"
                 + (body.isEmpty() ? "adapt {}\n" : "adapt {\n" + body + "}\n");
     }
 

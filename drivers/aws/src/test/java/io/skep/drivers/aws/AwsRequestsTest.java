@@ -184,7 +184,7 @@ class AwsRequestsTest {
         assertThatThrownBy(() -> create(Map.of()))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("aws-eu-central-1_ed25519")
-                .hasMessageContaining("-replace=host.alpha");
+                .hasMessageContaining("-replace='host.alpha'");
     }
 
     @Test

@@ -19,7 +19,7 @@ class SavedPlanOptionsTest {
         Result destroying = cli.run("apply", "-destroy", "saved");
 
         assertThat(targeted.exit()).isEqualTo(1);
-        assertThat(targeted.err()).contains("-forget-unreachable and -destroy cannot be used with a saved plan");
+        assertThat(targeted.err()).contains("-erase-volumes and -destroy cannot be used with a saved plan");
         assertThat(destroying.exit()).isEqualTo(1);
         assertThat(cli.fleet.operations()).isEmpty();
     }
