@@ -58,10 +58,10 @@ class EngineSourceTest {
     @Test
     void rejects_a_repository_without_its_source_and_an_invalid_version() {
         assertThat(Specs.problems(Entries.of(Map.of(
-                        "repository", Values.textEntries(Map.of("channel", "test")), "version", Values.text(">= 28")))))
+                        "repository", Values.textEntries(Map.of("channel", "test")), "version", Values.text("~> 28")))))
                 .anySatisfy(problem -> assertThat(problem).contains("Set source = \"docker\""))
                 .anySatisfy(
-                        problem -> assertThat(problem).contains("version \">= 28\" is not valid. Use a full version"))
+                        problem -> assertThat(problem).contains("version \"~> 28\" is not valid. Use a full version"))
                 .hasSize(2);
     }
 
