@@ -52,6 +52,7 @@ record DropletSettings(
     static final String SIZE = "size";
     /** The size to assume if none is configured or has been chosen from DigitalOcean's catalog. */
     static final String USUAL_SIZE = "s-1vcpu-2gb";
+
     static final int MAX_USER_DATA_BYTES = 64 * 1024;
     static final int MAX_TAG_LENGTH = 255;
 

@@ -172,7 +172,9 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
             if (reason.contains("invalid key identifiers")
                     && registeredKey.filter(reason::contains).isPresent()) {
                 throw new RemoteException(
-                        "DigitalOcean does not know the SSH key that was just registered yet", /* retryable= */ true, e);
+                        "DigitalOcean does not know the SSH key that was just registered yet",
+                        /* retryable= */ true,
+                        e);
             }
             throw e;
         }
@@ -192,7 +194,8 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
         Droplet droplet;
         do {
             droplet = client.awaitVisible(() -> read(id))
-                    .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, /* retryable= */ true));
+                    .orElseThrow(() -> new RemoteException(
+                            "DigitalOcean has no Droplet with the ID " + id, /* retryable= */ true));
             boolean off = droplet.status().equals("off");
             boolean reachedDesiredState = on
                     ? droplet.isRunning()

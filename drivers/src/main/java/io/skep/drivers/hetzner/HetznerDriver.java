@@ -188,7 +188,8 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
                 return toFound(site, tag, server);
             }
             JsonNode response;
-            // The lock keeps concurrent creations from overfilling a placement group. It also keeps a concurrent destroy
+            // The lock keeps concurrent creations from overfilling a placement group. It also keeps a concurrent
+            // destroy
             // from removing the shared resources that this server needs.
             synchronized (this) {
                 response = servers.create(settings, loginKey(site).ensure());

@@ -81,7 +81,9 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         } catch (ApiException e) {
             if (e.reason().equals("uniqueness_error")) {
                 throw new RemoteException(
-                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet", /* retryable= */ true, e);
+                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet",
+                        /* retryable= */ true,
+                        e);
             }
             throw e;
         }

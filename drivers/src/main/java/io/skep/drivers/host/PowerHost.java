@@ -108,6 +108,7 @@ public record PowerHost(
         return hostDriver
                 .find(site, tag)
                 .filter(Found::ready)
-                .orElseThrow(() -> new RemoteException("Host " + name + " was started but is not ready", /* retryable= */ true));
+                .orElseThrow(() ->
+                        new RemoteException("Host " + name + " was started but is not ready", /* retryable= */ true));
     }
 }

@@ -104,7 +104,8 @@ public interface ApplyContext extends ReadContext {
                 if (!backoff.awaitNext()) {
                     String reason = Objects.requireNonNullElse(
                             error.getMessage(), error.getClass().getSimpleName());
-                    throw new RemoteException(failure + " " + TimeLimits.within(timeout) + ": " + reason, /* retryable= */ true, error);
+                    throw new RemoteException(
+                            failure + " " + TimeLimits.within(timeout) + ": " + reason, /* retryable= */ true, error);
                 }
             }
         }

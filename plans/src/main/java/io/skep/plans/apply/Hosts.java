@@ -49,7 +49,8 @@ public interface Hosts {
      */
     default String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        throw new RemoteException("accept_new_host_key does not work for " + host + " in this kind of run", /* retryable= */ false);
+        throw new RemoteException(
+                "accept_new_host_key does not work for " + host + " in this kind of run", /* retryable= */ false);
     }
 
     /** The former name of {@link #connectReadOnly}. */

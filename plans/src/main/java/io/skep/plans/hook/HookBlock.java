@@ -45,7 +45,9 @@ public final class HookBlock implements BlockType {
                     new Type.ListOf(new Type.Text(), /* ordered= */ true),
                     "A command to run on this machine, in the topology's directory."),
             Attribute.optional(
-                    REMOTE, new Type.ListOf(new Type.Text(), /* ordered= */ true), "A command to run as root on the affected host."),
+                    REMOTE,
+                    new Type.ListOf(new Type.Text(), /* ordered= */ true),
+                    "A command to run as root on the affected host."),
             Attribute.optional(
                             RUN_ON,
                             new Type.Reference(Kinds.HOST),

@@ -96,9 +96,7 @@ public record RunHook(Address address, Address hook, String event, String reason
         int exitCode;
         try {
             boolean isRemote = resolved.declaredLocal() instanceof Value.Nothing;
-            exitCode = isRemote
-                    ? runRemotely(context, resolved, output)
-                    : runLocally(context, resolved, output);
+            exitCode = isRemote ? runRemotely(context, resolved, output) : runLocally(context, resolved, output);
         } catch (IOException | RemoteException e) {
             throw new UserError(hook + " could not be run for " + address.label() + ": " + e.getMessage(), e);
         }

@@ -80,7 +80,8 @@ record ApplyObject(
                 ignored,
                 existing.map(ProviderObject::privateData).orElse(""),
                 existing.map(ProviderObject::identity).orElse(Value.NOTHING));
-        Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), /* path= */ "")
+        Optional<String> departure = ProposedValues.deviation(
+                        schema, StoredSecret.content(planned), again.value(), /* path= */ "")
                 .map(path -> "another value for " + path)
                 .or(() -> ProposedValues.forcingReplacement(schema, prior, again).stream()
                         .filter(_ -> !creates)

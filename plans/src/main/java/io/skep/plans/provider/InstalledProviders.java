@@ -191,7 +191,8 @@ public final class InstalledProviders implements Providers {
         if (client != null) {
             if (!client.isResponsive()) {
                 throw new RemoteException(
-                        "the provider " + instance.source() + " has crashed or stopped responding", /* retryable= */ false);
+                        "the provider " + instance.source() + " has crashed or stopped responding",
+                        /* retryable= */ false);
             }
             return client;
         }

@@ -80,14 +80,17 @@ final class ObjectPlanner {
                         .flatMap(stored -> ProviderObject.in(stored.outputs()))
                         .filter(stored -> stored.writer().equals(session.writer()))
                         .isEmpty()) {
-            note(session.client().validate(session.type(), /* data= */ false, config).orThrow());
+            note(session.client()
+                    .validate(session.type(), /* data= */ false, config)
+                    .orThrow());
         }
         if (existing.isPresent()) {
             return planExisting(session, providerSpec, session.upgrade(existing.get()), config);
         }
         ObjectView view = session.view(question.spec());
         Value planned = note(session.planCreate(config, /* privateData= */ "")).value();
-        return decision(new Change.Create(address, view.shown(planned), /* resumed= */ false), view, planned, providerSpec);
+        return decision(
+                new Change.Create(address, view.shown(planned), /* resumed= */ false), view, planned, providerSpec);
     }
 
     private boolean mayBeOrphan() {
@@ -124,8 +127,8 @@ final class ObjectPlanner {
         TypeSchema type = ProviderSession.type(context.service(Providers.class), providerSpec, address);
         ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
         Value assumed = ProposedValues.assume(type.block(), ProviderSession.config(type, question.spec()));
-        Decision decision =
-                decision(new Change.Create(address, view.shown(assumed), /* resumed= */ false), view, assumed, providerSpec);
+        Decision decision = decision(
+                new Change.Create(address, view.shown(assumed), /* resumed= */ false), view, assumed, providerSpec);
         // The provider may still add defaults, so neither dependents nor the step rely on these values.
         return new Decision(
                 decision.change(),

@@ -39,9 +39,11 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
     static Entries refreshed(ReadContext context, Address provider) throws RemoteException {
         return switch (context.observed(provider)) {
             case Observed.Present present -> present.values();
-            case Observed.Unreachable unreachable -> throw new RemoteException(unreachable.reason(), /* retryable= */ false);
+            case Observed.Unreachable unreachable ->
+                throw new RemoteException(unreachable.reason(), /* retryable= */ false);
             case Observed.Absent _, Observed.Foreign _ ->
-                throw new RemoteException(provider + " is neither in the topology nor in the state", /* retryable= */ false)
+                throw new RemoteException(
+                                provider + " is neither in the topology nor in the state", /* retryable= */ false)
                         .advising(NextStep.manual("Add the provider block again."));
         };
     }
@@ -81,7 +83,9 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
                     spec.source() + " " + schema.version(),
                     type(providers, providerSpec, address),
                     providers.connect(
-                            spec.source(), ConfigValues.convert(schema.configuration(), spec.settings(), /* path= */ ""), address));
+                            spec.source(),
+                            ConfigValues.convert(schema.configuration(), spec.settings(), /* path= */ ""),
+                            address));
         } catch (UserError e) {
             throw new UserError(provider + ": " + e.getMessage(), e);
         }
@@ -93,7 +97,9 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
      */
     static Value config(TypeSchema type, Entries spec) {
         return ConfigValues.convert(
-                type.block(), SkipDestroy.set(spec.with(ProviderSpec.PROVIDER, Value.NOTHING), /* marked= */ false), /* path= */ "");
+                type.block(),
+                SkipDestroy.set(spec.with(ProviderSpec.PROVIDER, Value.NOTHING), /* marked= */ false),
+                /* path= */ "");
     }
 
     ObjectView view(Entries... specs) {
@@ -195,7 +201,8 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
                         type, prior, ProposedValues.propose(type.block(), prior, config), config, privateData, identity)
                 .orThrow();
         if (!(planned.value() instanceof Entries)) {
-            throw new RemoteException(writer + " planned no object, which is a bug in the provider", /* retryable= */ false);
+            throw new RemoteException(
+                    writer + " planned no object, which is a bug in the provider", /* retryable= */ false);
         }
         // For an attribute in ignore_changes, the provider was sent the prior value. The legacy SDK may still plan a
         // default or its own spelling there, so the prior value is put back.
@@ -216,7 +223,8 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
         Reply reply = client.readData(type, config).orThrow();
         reply.warnings().forEach(warnings);
         if (!(reply.value() instanceof Entries)) {
-            throw new RemoteException(writer + " returned no data, which is a bug in the provider", /* retryable= */ false);
+            throw new RemoteException(
+                    writer + " returned no data, which is a bug in the provider", /* retryable= */ false);
         }
         return object(reply, /* tainted= */ false).toOutputs(view(spec), earlier);
     }

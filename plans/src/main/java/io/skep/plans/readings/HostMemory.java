@@ -35,6 +35,7 @@ final class HostMemory {
     private final InstantSource clock;
     /** Counts the events that may have changed any host. The memories of all hosts share it. */
     private final AtomicLong changesAnywhere;
+
     private final AtomicLong changesHere = new AtomicLong();
     private final Map<Object, Reading> readings = new ConcurrentHashMap<>();
     private final ReentrantLock recalling = new ReentrantLock();

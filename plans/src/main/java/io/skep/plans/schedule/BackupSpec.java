@@ -65,6 +65,7 @@ public record BackupSpec(
     private static final String SECRET_NAME = ".*(SECRET|KEY|PASSWORD|TOKEN|SAS).*";
     /** The environment variables that skep sets itself. */
     private static final List<String> OWN_NAMES = List.of("RESTIC_REPOSITORY", "RESTIC_PASSWORD", "SKEP_TOPOLOGY");
+
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='((?:[^']++|'\\\\'')*+)'\n");
 
     private static final Schema DRILL = Schema.of(

@@ -62,7 +62,8 @@ public record Attribute(
 
     /** Creates a required attribute. */
     public static Attribute required(String name, Type type, String description) {
-        return new Attribute(name, type, /* required= */ true, Value.NOTHING, /* replaces= */ false, Optional.empty(), description);
+        return new Attribute(
+                name, type, /* required= */ true, Value.NOTHING, /* replaces= */ false, Optional.empty(), description);
     }
 
     /** Creates an optional attribute that skep does not manage when it is unset. */
@@ -72,7 +73,8 @@ public record Attribute(
 
     /** Creates an optional attribute with a default value. */
     public static Attribute defaulted(String name, Type type, Value defaultValue, String description) {
-        return new Attribute(name, type, /* required= */ false, defaultValue, /* replaces= */ false, Optional.empty(), description);
+        return new Attribute(
+                name, type, /* required= */ false, defaultValue, /* replaces= */ false, Optional.empty(), description);
     }
 
     /** Returns a copy that forces replacement of the resource when its value changes. */

@@ -47,12 +47,17 @@ public final class EngineSteps {
             boolean renewCertificate,
             String nodeAddress,
             String rollbackVersion) {
-        static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), /* firstInstall= */ true, /* renewCertificate= */ false, /* nodeAddress= */ "", /* rollbackVersion= */ "");
+        static final ChangeScope NEW = new ChangeScope(
+                Set.of(EnginePart.values()),
+                /* firstInstall= */ true,
+                /* renewCertificate= */ false,
+                /* nodeAddress= */ "",
+                /* rollbackVersion= */ "");
     }
 
     /** The difference that a plan shows for an engine whose last change was interrupted. */
-    static final Difference INTERRUPTED =
-            new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), /* forcesReplacement= */ false);
+    static final Difference INTERRUPTED = new Difference(
+            EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), /* forcesReplacement= */ false);
 
     private EngineSteps() {}
 

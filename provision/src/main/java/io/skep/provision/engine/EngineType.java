@@ -358,7 +358,10 @@ public final class EngineType
                 && HostSettings.needsRestart(EngineSpec.of(desired), dependencyChange)) {
             String block = dependencyChange.address().block().toString();
             return List.of(new Difference(
-                    EngineSpec.RESTARTS_FOR, Values.text(block), Values.text(block + " (changed)"), /* forcesReplacement= */ false));
+                    EngineSpec.RESTARTS_FOR,
+                    Values.text(block),
+                    Values.text(block + " (changed)"),
+                    /* forcesReplacement= */ false));
         }
         if (!dependencyChange.address().kind().equals(ArchiveType.KIND)) {
             return List.of();
@@ -366,8 +369,11 @@ public final class EngineType
         return plannedSpec(dependencyChange)
                 .flatMap(archive -> ArchiveSpec.of(archive).file().known())
                 .filter(EngineSpec.of(desired).preload().known()::contains)
-                .map(file ->
-                        new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), /* forcesReplacement= */ false))
+                .map(file -> new Difference(
+                        EngineSpec.PRELOAD,
+                        Values.text(file),
+                        Values.text(file + " (rebuilt)"),
+                        /* forcesReplacement= */ false))
                 .stream()
                 .toList();
     }

@@ -179,7 +179,8 @@ public record ChangeSetting(
         }
         for (int attempt = 1; !tryChange(context, values, intent); attempt++) {
             if (attempt == ATTEMPTS) {
-                throw new RemoteException(target().label() + ": another run keeps changing the host's settings", /* retryable= */ true);
+                throw new RemoteException(
+                        target().label() + ": another run keeps changing the host's settings", /* retryable= */ true);
             }
             context.sleep(Duration.ofSeconds(1));
         }
@@ -243,7 +244,9 @@ public record ChangeSetting(
     private SettingFacts answer(CommandResult result) throws RemoteException {
         List<SettingFacts> answers = SettingFacts.parse(result.stdout());
         if (answers.isEmpty()) {
-            throw new RemoteException(target().label() + ": " + (result.stdout() + result.stderr()).strip(), /* retryable= */ false)
+            throw new RemoteException(
+                            target().label() + ": " + (result.stdout() + result.stderr()).strip(),
+                            /* retryable= */ false)
                     .advising(advice());
         }
         return answers.getLast();

@@ -77,7 +77,10 @@ record SettingSteps(SettingKind kind, PlanContext context) {
                         && !IgnoredSettingFields.hasContent(ignored));
         Entries values = loses ? spec.with(ChangeSetting.LOSES_CONTENT, Values.bool(true)) : spec;
         return changeAndRestart(
-                address, with(values, ChangeSetting.KEPT, IgnoredSettingFields.expand(kind, ignored)), /* remove= */ true, dropped);
+                address,
+                with(values, ChangeSetting.KEPT, IgnoredSettingFields.expand(kind, ignored)),
+                /* remove= */ true,
+                dropped);
     }
 
     private static Entries with(Entries spec, String field, List<String> items) {

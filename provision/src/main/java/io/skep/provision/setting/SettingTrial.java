@@ -103,7 +103,8 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 context.sleep(Duration.ofSeconds(attempt == QUICK_ATTEMPTS ? QUIET_SECONDS : attempt));
             }
         }
-        throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", /* retryable= */ true);
+        throw new RemoteException(
+                target.label() + ": the host undid the change before skep could confirm it", /* retryable= */ true);
     }
 
     private boolean mayRetry(int failedAttempts, Instant start) {

@@ -271,7 +271,9 @@ final class SshConnection implements Connection {
 
     private RemoteException connectionLost(String displayName, LinkLostException e) {
         return new RemoteException(
-                "the connection to " + host + " was lost while running: " + Command.describe(displayName), /* retryable= */ true, e);
+                "the connection to " + host + " was lost while running: " + Command.describe(displayName),
+                /* retryable= */ true,
+                e);
     }
 
     private void requireSuccess(String failure, CommandResult result) throws RemoteException {

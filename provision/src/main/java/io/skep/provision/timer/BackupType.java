@@ -101,7 +101,11 @@ public final class BackupType extends TimerType implements Diffing {
         return dependency instanceof Change.Replace replace
                         && replace.address().is(Kinds.VOLUME)
                         && replace.after().get("name").equals(Values.text(volume))
-                ? List.of(new Difference(Kinds.VOLUME, Values.text(volume), Values.text(volume + " (replaced)"), /* forcesReplacement= */ false))
+                ? List.of(new Difference(
+                        Kinds.VOLUME,
+                        Values.text(volume),
+                        Values.text(volume + " (replaced)"),
+                        /* forcesReplacement= */ false))
                 : List.of();
     }
 

@@ -107,7 +107,8 @@ public final class JobTimersType extends TimerType {
                         JobLabels.RESULT,
                         JobLabels.IDLE,
                         JobLabels.RUNNING);
-        return new TimerScript(GROUP + "-" + job, cron, variables, Scripts.load(JobTimersType.class, "job.sh"), /* queues= */ false);
+        return new TimerScript(
+                GROUP + "-" + job, cron, variables, Scripts.load(JobTimersType.class, "job.sh"), /* queues= */ false);
     }
 
     @Override

@@ -39,8 +39,8 @@ record IssueClientCertificate(
         CertificateAuthority authority = CertificateAuthority.require(context);
         ClientFiles files = ClientFiles.of(context.dataDirectory(), address.name());
         KeyType type = desired.keyType().get();
-        CertificateCheck check =
-                new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), /* clientAuth= */ true);
+        CertificateCheck check = new CertificateCheck(
+                List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), /* clientAuth= */ true);
         boolean isValid = check.status(files.certificate(), context.now()).equals(CertificateCheck.VALID);
         if (!files.isComplete() || replaceKey || !isValid) {
             IssuedCertificate issued =

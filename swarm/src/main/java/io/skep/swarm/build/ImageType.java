@@ -321,8 +321,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .file()
                 .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
                 .filter(ImageSpec.of(desired).preload().known()::contains)
-                .map(file ->
-                        new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), /* forcesReplacement= */ false))
+                .map(file -> new Difference(
+                        ImageSchema.PRELOAD,
+                        Values.text(file),
+                        Values.text(file + " (rebuilt)"),
+                        /* forcesReplacement= */ false))
                 .stream()
                 .toList();
     }

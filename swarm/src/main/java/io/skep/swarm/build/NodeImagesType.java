@@ -61,7 +61,9 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
 
     private static final Schema SCHEMA = Schema.of(
             Attribute.optional(
-                    IMAGES, new Type.MapOf(new Type.Text(), /* shared= */ false), "The name of each image, by its address."),
+                    IMAGES,
+                    new Type.MapOf(new Type.Text(), /* shared= */ false),
+                    "The name of each image, by its address."),
             Attribute.optional(
                     ARCHITECTURES,
                     new Type.MapOf(new Type.ListOf(new Type.Text(), /* ordered= */ false), /* shared= */ false),

@@ -61,7 +61,9 @@ public record AbandonSwarm(Address address) implements ClusterStep {
             throws RemoteException, InterruptedException {
         LeaveSwarm.requireOnlyManagedServices(context, manager);
         if (SwarmTeardown.hasOtherNodes(context, manager)) {
-            throw new RemoteException("Cannot end the swarm: a node has joined it since the plan was made", /* retryable= */ false)
+            throw new RemoteException(
+                            "Cannot end the swarm: a node has joined it since the plan was made",
+                            /* retryable= */ false)
                     .advising(NextStep.manual("Run the command again, which removes the nodes one at a time."));
         }
         return true;

@@ -54,7 +54,8 @@ public record InitSwarm(
         if (before.isInactive()) {
             initialize(context, engine);
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
-            throw new RemoteException(Autolock.lockedMessage(host), /* retryable= */ false).advising(Autolock.UNLOCK_STEPS);
+            throw new RemoteException(Autolock.lockedMessage(host), /* retryable= */ false)
+                    .advising(Autolock.UNLOCK_STEPS);
         } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
             throw alreadyInSwarmError(
                     context, before, "is already in a swarm (" + before.state() + ") " + before.error());

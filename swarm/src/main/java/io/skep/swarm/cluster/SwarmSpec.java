@@ -71,7 +71,8 @@ public record SwarmSpec(
                     new Type.OneOf(List.of("cfssl")),
                     Values.text("cfssl"),
                     "The protocol of the external CA."),
-            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options for the external CA."),
+            defaulted(
+                    "options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options for the external CA."),
             optional(
                     "ca_certificate",
                     TEXT,
@@ -88,7 +89,8 @@ public record SwarmSpec(
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver of services that have no log block."),
-            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
+            defaulted(
+                    "options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
 
     static final Schema SCHEMA = Schema.of(
                     optional(
@@ -115,7 +117,10 @@ public record SwarmSpec(
             .withBlock("ca", /* required= */ false, /* repeated= */ false, CA)
             .withBlock("rotate", /* required= */ false, /* repeated= */ false, ROTATE)
             .withBlock(
-                    UpgradePolicy.BLOCK, /* required= */ false, /* repeated= */ false, UpgradePolicy.SCHEMA.needed(Attribute.Need.PREFERABLY_TO_PLAN))
+                    UpgradePolicy.BLOCK,
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    UpgradePolicy.SCHEMA.needed(Attribute.Need.PREFERABLY_TO_PLAN))
             .withBlock(LOG_BLOCK, /* required= */ false, /* repeated= */ false, LOG);
 
     private static final SpecReader<SwarmSpec> READER = SpecReader.of(SwarmSpec.class, SCHEMA);

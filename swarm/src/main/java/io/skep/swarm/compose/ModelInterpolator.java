@@ -30,6 +30,7 @@ public final class ModelInterpolator {
      * reference is invalid.
      */
     private static final Pattern REFERENCE = Pattern.compile("\\$(?:(\\$)|(" + VARIABLE + ")|\\{(" + VARIABLE + ")})?");
+
     private final ComposeVariables variables;
     private final Set<String> reportedUnset;
     private final Diagnostics diagnostics;

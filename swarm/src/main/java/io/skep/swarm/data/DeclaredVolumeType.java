@@ -189,7 +189,11 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return observed.get(LocalVolumeSpec.KEEPER) instanceof Value.Text state
                 ? Stream.concat(
                                 differences.stream(),
-                                Stream.of(new Difference(LocalVolumeSpec.KEEPER, state, Values.text("running"), /* forcesReplacement= */ false)))
+                                Stream.of(new Difference(
+                                        LocalVolumeSpec.KEEPER,
+                                        state,
+                                        Values.text("running"),
+                                        /* forcesReplacement= */ false)))
                         .toList()
                 : differences;
     }
@@ -222,7 +226,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
         String label = host.get().label();
         String event = hostIsReplaced ? " (replaced)" : " (joins the swarm)";
-        return List.of(new Difference(Kinds.HOST, Values.text(label), Values.text(label + event), /* forcesReplacement= */ false));
+        return List.of(new Difference(
+                Kinds.HOST, Values.text(label), Values.text(label + event), /* forcesReplacement= */ false));
     }
 
     /**
@@ -287,7 +292,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
         if (returning.isPresent()) {
             OldCopy copy = returning.get();
-            Step rename = new RestoreOldCopy(volume, copy.host(), copy.volume(), copy.host(), copy.name(), /* inPlace= */ false);
+            Step rename = new RestoreOldCopy(
+                    volume, copy.host(), copy.volume(), copy.host(), copy.name(), /* inPlace= */ false);
             return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
                     .toList();
         } else if (isRestored(context, volume)) {

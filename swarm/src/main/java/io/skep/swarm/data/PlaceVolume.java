@@ -119,7 +119,9 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
             if (location.newest().isPresent()) {
                 locations.add(location);
             } else if (VolumeOutputs.of(context.outputs(volume)).generation() > 0) {
-                throw new RemoteException("no host has the data of volume " + entry.getValue() + " any more", /* retryable= */ false)
+                throw new RemoteException(
+                                "no host has the data of volume " + entry.getValue() + " any more",
+                                /* retryable= */ false)
                         .advising(NextStep.skep("plan"));
             } else if (volume.equals(address)) {
                 if (spec.get(Kinds.BACKUP) instanceof Entries backup) {

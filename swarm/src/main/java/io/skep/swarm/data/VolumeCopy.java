@@ -214,7 +214,8 @@ public record VolumeCopy(Address host, String root, String name) {
         if (status != 0) {
             String reason = String.join("; ", messages.subList(Math.max(0, messages.size() - 3), messages.size()));
             throw new RemoteException(
-                    this + ": " + (reason.isBlank() ? "a command exited with " + status : reason), /* retryable= */ false);
+                    this + ": " + (reason.isBlank() ? "a command exited with " + status : reason),
+                    /* retryable= */ false);
         }
     }
 

@@ -127,7 +127,8 @@ final class VolumeGate {
                 services.stream().map(SwarmService::name).toList());
         if (!others.isEmpty()) {
             throw new RemoteException(
-                            copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage", /* retryable= */ false)
+                            copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage",
+                            /* retryable= */ false)
                     .advising(NextStep.manual("Stop that container, or remove its service."));
         }
     }

@@ -170,7 +170,8 @@ final class VolumeRoutes {
                 services,
                 isKept(volume)
                         ? route(group, host)
-                        : List.of(new Leg(new TreeSet<>(Set.of(host)), host, /* parked= */ false, leaving.indexOf(host) + 1)));
+                        : List.of(new Leg(
+                                new TreeSet<>(Set.of(host)), host, /* parked= */ false, leaving.indexOf(host) + 1)));
     }
 
     /**
@@ -326,7 +327,10 @@ final class VolumeRoutes {
         if (isKept(volume)
                 && LocalVolumeSpec.before(context, volume).orElseThrow().status() == Status.UNDECLARED
                 && group.legs().stream().anyMatch(Leg::moves)) {
-            steps.add(PlaceVolume.of(volume, holderOf(volume), new PlaceVolume.Fields(own, /* from= */ "", /* parked= */ false, List.of())));
+            steps.add(PlaceVolume.of(
+                    volume,
+                    holderOf(volume),
+                    new PlaceVolume.Fields(own, /* from= */ "", /* parked= */ false, List.of())));
         }
         for (Leg leg : group.legs()) {
             String from = leads && leg.moves()

@@ -37,7 +37,8 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     /** Returns the service with exactly this name, which a step expects to exist. */
     public static SwarmService require(EngineReader manager, String name) throws RemoteException, InterruptedException {
         return named(manager, name)
-                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", /* retryable= */ false));
+                .orElseThrow(
+                        () -> new RemoteException("Service " + name + " no longer exists", /* retryable= */ false));
     }
 
     @Override

@@ -84,7 +84,9 @@ final class ApiExchange {
                         e);
             } catch (IOException e) {
                 throw new RemoteException(
-                        host + ": Engine API request " + request + " failed: " + e.getMessage(), /* retryable= */ true, e);
+                        host + ": Engine API request " + request + " failed: " + e.getMessage(),
+                        /* retryable= */ true,
+                        e);
             }
         }
     }

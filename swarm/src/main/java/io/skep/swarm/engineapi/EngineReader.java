@@ -181,7 +181,8 @@ public class EngineReader {
         if (response instanceof ObjectNode object) {
             return object;
         }
-        throw new RemoteException(host + ": the engine's response to " + request + " is not a JSON object", /* retryable= */ false);
+        throw new RemoteException(
+                host + ": the engine's response to " + request + " is not a JSON object", /* retryable= */ false);
     }
 
     /** Returns the JSON object at a path, or empty if the engine responds with 404. */
@@ -341,7 +342,8 @@ public class EngineReader {
         try {
             return EngineJson.parse(readBody(body));
         } catch (IllegalArgumentException e) {
-            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", /* retryable= */ false, e);
+            throw new RemoteException(
+                    host + ": the engine's response to " + request + " is not JSON", /* retryable= */ false, e);
         }
     }
 

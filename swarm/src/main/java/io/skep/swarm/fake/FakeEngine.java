@@ -65,6 +65,7 @@ public final class FakeEngine implements Connection {
     private final AtomicInteger restarts = new AtomicInteger();
     /** Whether the host is unreachable. */
     private volatile boolean silent;
+
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
     private volatile String address;

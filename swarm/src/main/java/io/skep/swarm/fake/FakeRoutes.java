@@ -138,7 +138,8 @@ final class FakeRoutes {
                 && (currentSwarm.isManager(member.nodeId()) || member.staleManagerRole())) {
             swarm.put("ControlAvailable", true);
             boolean hasLeader = currentSwarm.hasLeaderFor(member.nodeId());
-            swarm.set("Cluster", hasLeader ? currentSwarm.description(/* includeTokens= */ false) : EngineJson.object());
+            swarm.set(
+                    "Cluster", hasLeader ? currentSwarm.description(/* includeTokens= */ false) : EngineJson.object());
             if (!hasLeader) {
                 swarm.put("Error", FakeRaft.NO_LEADER);
             }

@@ -52,8 +52,8 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
         }
         // The surveyed nodes that remain are not managed by skep, so the plan leaves them as they
         // are.
-        surveyed.forEach((id, node) ->
-                nodes.add(new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), /* hostDestroyed= */ false)));
+        surveyed.forEach((id, node) -> nodes.add(new PlannedNode(
+                Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), /* hostDestroyed= */ false)));
         return nodes;
     }
 

@@ -98,8 +98,12 @@ public final class PlannedSwarm {
         surveyed.forEach((name, document) -> {
             Address address = Address.of(Kinds.SERVICE, name);
             Entries values = ServiceDocument.read(document.json(), Entries.NONE, Map.of(), Map.of());
-            services.add(
-                    forecast(address, /* managed= */ false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));
+            services.add(forecast(
+                    address,
+                    /* managed= */ false,
+                    Optional.of(values),
+                    new Change.NoOp(address),
+                    Optional.of(document)));
         });
         return services;
     }

@@ -318,7 +318,8 @@ public final class Managers {
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
     public static <T> T executeOnce(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
-        RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", /* retryable= */ false);
+        RemoteException lastError =
+                new RemoteException("skep does not know of any manager of the swarm", /* retryable= */ false);
         for (Address host : newestFirst(context, candidateHosts(context))) {
             EngineReader engine;
             try {

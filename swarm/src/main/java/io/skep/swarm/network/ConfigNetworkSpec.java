@@ -61,7 +61,11 @@ record ConfigNetworkSpec(@Named("hosts") PartlyKnown<List<String>> hostReference
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
-            .withBlock(AddressPool.BLOCK, /* required= */ false, /* repeated= */ true, NetworkSpec.POOL.withAttributes(List.of(AUX_ADDRESSES)));
+            .withBlock(
+                    AddressPool.BLOCK,
+                    /* required= */ false,
+                    /* repeated= */ true,
+                    NetworkSpec.POOL.withAttributes(List.of(AUX_ADDRESSES)));
 
     private static final SpecReader<ConfigNetworkSpec> READER = SpecReader.of(ConfigNetworkSpec.class, SCHEMA);
 

@@ -73,7 +73,8 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
             existing = Networks.find(manager, context, address, stored);
         }
         SwarmNetwork network = existing.orElseThrow(() -> new RemoteException(
-                manager.host() + ": network " + dockerName() + " was not found after it was created", /* retryable= */ true));
+                manager.host() + ": network " + dockerName() + " was not found after it was created",
+                /* retryable= */ true));
         // A network with config_from cannot have ownership labels. Accept it as skep's own if its
         // config_from matches. No other tool can have created it, because skep refuses to apply a
         // plan if an unmanaged network has the name.

@@ -35,6 +35,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             "options",
             "mtu",
             "encrypted");
+
     private static final List<String> CONFIG_FROM_CONFLICTS =
             Stream.concat(DRIVER_SETTINGS.stream(), Stream.of("ipv6", "labels")).toList();
     private static final Set<Value> EMPTY_VALUES =

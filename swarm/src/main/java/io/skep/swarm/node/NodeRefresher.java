@@ -166,7 +166,8 @@ final class NodeRefresher {
         // acts as a manager, because the host is no manager of this swarm.
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", NodeSpec.WORKER);
-        Entries values = NodeDocument.observedValues(new NodeView(entry), /* joined= */ false, /* locked= */ false, target);
+        Entries values =
+                NodeDocument.observedValues(new NodeView(entry), /* joined= */ false, /* locked= */ false, target);
         boolean managesSecondSwarm = membership.isManager() && !membership.isLeaderless();
         return new Observed.Present(
                 managesSecondSwarm ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true)) : values,
@@ -217,7 +218,8 @@ final class NodeRefresher {
                 // still have an entry from that join. It is reported as a leftover, so that a destroy removes it.
                 boolean joinStarted = target.stored().isPresent();
                 boolean hasLeftovers = joinStarted
-                        && !RemoveBrokenJoin.findOrphans(reached.engine(), context, target.address(), /* currentNodeId= */ "")
+                        && !RemoveBrokenJoin.findOrphans(
+                                        reached.engine(), context, target.address(), /* currentNodeId= */ "")
                                 .isEmpty();
                 yield hasLeftovers ? new Observed.Absent("its entry among the nodes") : new Observed.Absent();
             }
@@ -274,7 +276,10 @@ final class NodeRefresher {
 
     private static Observed observeMember(NodeView entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
-                withStaleAddress(NodeDocument.observedValues(entry, /* joined= */ true, /* locked= */ false, target), entry, localView),
+                withStaleAddress(
+                        NodeDocument.observedValues(entry, /* joined= */ true, /* locked= */ false, target),
+                        entry,
+                        localView),
                 NodeDocument.outputs(entry));
     }
 

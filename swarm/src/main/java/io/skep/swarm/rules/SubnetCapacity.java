@@ -66,7 +66,12 @@ public final class SubnetCapacity implements PlanCheck {
             return PlannedSubnets.of(context, ingressNetwork.get())
                     .flatMap(subnets -> checkCapacity(context, ingressNetwork.get(), subnets, demand, nodes));
         }
-        return checkCapacity(context, Cluster.ADDRESS, new PlannedSubnets(/* explicit= */ false, List.of(), /* usableAddresses= */ 0), demand, nodes)
+        return checkCapacity(
+                        context,
+                        Cluster.ADDRESS,
+                        new PlannedSubnets(/* explicit= */ false, List.of(), /* usableAddresses= */ 0),
+                        demand,
+                        nodes)
                 .map(
                         problem -> problem.withHint(
                                 "Define a network with ingress = true and a larger subnet, or publish ports with mode = \"host\"."))

@@ -84,7 +84,8 @@ public enum ContentKind {
         // lookup finds nothing, try the reference as a literal name.
         return (external.isPresent() ? external : SwarmContent.named(manager, this, reference))
                 .map(SwarmContent::outputs)
-                .orElseThrow(() -> new RemoteException("The swarm has no " + keyword + " for " + address, /* retryable= */ false)
+                .orElseThrow(() -> new RemoteException(
+                                "The swarm has no " + keyword + " for " + address, /* retryable= */ false)
                         .advising(NextStep.manual("Check the name. If it is right, declare it in a " + keyword
                                 + " block, or create it with `docker " + keyword + " create`.")));
     }

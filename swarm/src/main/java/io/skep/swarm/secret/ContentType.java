@@ -184,7 +184,8 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
                     Entries.NONE.with("labels", ContentSpec.of(spec).rawLabels()));
             return Managers.execute(context, manager -> {
                 SwarmContent object = SwarmContent.named(manager, kind, name.orElse(""))
-                        .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", /* retryable= */ false));
+                        .orElseThrow(() -> new RemoteException(
+                                address + " no longer exists in the swarm", /* retryable= */ false));
                 String id = object.id();
                 manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
                     ObjectNode labels = document.withObjectProperty("Labels");

@@ -58,7 +58,8 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
         }
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
-        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, /* currentImage= */ "");
+        ServiceRequestOptions options =
+                ServiceRequestOptions.of(manager, context, address, desired, /* currentImage= */ "");
         ObjectNode document =
                 ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership());
         return ObjectOutputs.toStored(SwarmService.ID, manager.createService(document, options.auth()), name);

@@ -148,7 +148,8 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
             return check(rest, block.get().schema(), entry);
         }
         // A path may go one segment further into a map, to name a key. Any other field is ignored as a whole.
-        boolean isMap = attribute.filter(field -> field.type() instanceof Type.MapOf).isPresent();
+        boolean isMap =
+                attribute.filter(field -> field.type() instanceof Type.MapOf).isPresent();
         int maxFurtherSegments = isMap ? 1 : 0;
         if (rest.size() > maxFurtherSegments) {
             diagnostics.error("Invalid attribute", problem + "ignore \"" + name + "\" as a whole.", range);

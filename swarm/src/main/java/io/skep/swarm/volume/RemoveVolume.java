@@ -59,7 +59,8 @@ public record RemoveVolume(Address address) implements ObjectStep {
         SwarmVolume drained = SwarmVolume.named(manager, name).orElse(existing.get());
         int nodes = drained.publishedCount();
         if (nodes > 0) {
-            throw new RemoteException("it is still published on " + (nodes == 1 ? "1 node" : nodes + " nodes"), /* retryable= */ true);
+            throw new RemoteException(
+                    "it is still published on " + (nodes == 1 ? "1 node" : nodes + " nodes"), /* retryable= */ true);
         }
         try {
             manager.delete(drained.apiPath());

@@ -44,6 +44,7 @@ public final class HumanReporter implements Reporter {
 
     /** Makes the display update its elapsed times while no event arrives. */
     private final Ticker ticker;
+
     private final PrintWriter err;
     private final Advice advice;
     private final Supplier<Components> components;

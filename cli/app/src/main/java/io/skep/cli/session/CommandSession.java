@@ -62,6 +62,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /** The store to use during {@link #underLock}. It takes no lock of its own, because the session holds the lock. */
     private Optional<StateStore> lockedStore = Optional.empty();
+
     private Optional<RefreshSnapshot> refreshUnderLock = Optional.empty();
 
     /** Empty until the backend is first needed. */

@@ -82,7 +82,9 @@ public record CommandContext(
      */
     public PrintWriter dataOut() {
         PrintWriter unredacted = EscapingWriter.unredacted(out);
-        return terminal.apply(/* noColor */ false).interactiveOutput() ? unredacted : EscapingWriter.unescaped(unredacted);
+        return terminal.apply(/* noColor */ false).interactiveOutput()
+                ? unredacted
+                : EscapingWriter.unescaped(unredacted);
     }
 
     /** Returns the width of messages. */

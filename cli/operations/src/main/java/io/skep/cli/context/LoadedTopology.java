@@ -142,7 +142,10 @@ public record LoadedTopology(
         }
         Topology partial = topology.orElseThrow();
         State current = StoredValues.withCurrentData(
-                partial, state.get().orElseGet(() -> State.empty(/* lineage= */ "", partial.name())), /* fallsBackToState= */ true, context.get());
+                partial,
+                state.get().orElseGet(() -> State.empty(/* lineage= */ "", partial.name())),
+                /* fallsBackToState= */ true,
+                context.get());
         return withValuesOf(() -> Optional.of(current), components);
     }
 

@@ -44,6 +44,7 @@ public abstract class SkepCommand {
 
     /** The variable assignment that precedes a suggested command to select this workspace, or an empty string. */
     private String invocationPrefix = "";
+
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
 

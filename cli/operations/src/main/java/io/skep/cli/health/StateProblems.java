@@ -77,7 +77,8 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                                 NextStep.manual("Fix the cause, or restore the values of the last good release. If"
                                         + " its tag has moved, write its digest after the tag."),
                                 NextStep.skep("apply"))))
-                .orElseGet(() -> Problem.error("apply", Subject.of(address), message, /* detail= */ "", remedies.apply()));
+                .orElseGet(
+                        () -> Problem.error("apply", Subject.of(address), message, /* detail= */ "", remedies.apply()));
     }
 
     /**

@@ -97,14 +97,17 @@ public final class LanguageBlocks {
                     Values.text("mandatory"),
                     "Whether a violation stops the plan or only warns.")));
 
-    public static final Schema CHECK = Schema.EMPTY.withBlock("assert", /* required= */ true, /* repeated= */ true, CONDITION);
+    public static final Schema CHECK =
+            Schema.EMPTY.withBlock("assert", /* required= */ true, /* repeated= */ true, CONDITION);
 
     public static final Schema MOVED =
             Schema.of(required("from", TEXT, "The previous address."), required("to", TEXT, "The new address."));
 
     public static final Schema REMOVED = Schema.of(required("from", TEXT, "The address that leaves the topology."))
             .withBlock(
-                    "lifecycle", /* required= */ false, /* repeated= */ false,
+                    "lifecycle",
+                    /* required= */ false,
+                    /* repeated= */ false,
                     Schema.of(required("destroy", BOOL, "Whether to destroy the resource, or only forget it.")));
 
     public static final Schema IMPORT = Schema.of(
@@ -162,7 +165,9 @@ public final class LanguageBlocks {
     /** Returns the schema of the {@code skep} block. */
     public static Schema settings(List<BackendType> backends) {
         Schema state = Schema.EMPTY.withBlock(
-                "encryption", /* required= */ false, /* repeated= */ false,
+                "encryption",
+                /* required= */ false,
+                /* repeated= */ false,
                 KEY.withAttributes(List.of(optional("enforced", BOOL, "Whether to fail if there is no key.")))
                         .withBlock("fallback", /* required= */ false, /* repeated= */ true, KEY));
         for (BackendType backend : backends) {
@@ -173,7 +178,11 @@ public final class LanguageBlocks {
                             ? required(name, TEXT, meaning)
                             : optional(name, TEXT, meaning))
                     .toList();
-            state = state.withBlock(backend.name(), /* required= */ false, /* repeated= */ false, Schema.EMPTY.withAttributes(attributes));
+            state = state.withBlock(
+                    backend.name(),
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    Schema.EMPTY.withAttributes(attributes));
         }
         return Schema.of(
                         optional("name", TEXT, "The topology's name. Default: the name of its directory."),

@@ -54,6 +54,7 @@ final class ImageSupply {
     private final CopyDifferences differences;
     /** Maps an image's name in the topology to its name in the copy. */
     private final Map<String, String> copiedNames = new HashMap<>();
+
     private final List<String> archives = new ArrayList<>();
     /**
      * The engines that were contacted so far. An empty value means that the engine did not respond.

@@ -21,7 +21,8 @@ import java.util.Optional;
 public record Terminal(boolean interactiveOutput, boolean interactiveInput, AnsiStyle style, TextWidth width) {
 
     /** Input and output are both pipes, so there is no color and no redrawing. */
-    public static final Terminal NONE = new Terminal(/* interactiveOutput= */ false, /* interactiveInput= */ false, AnsiStyle.PLAIN, TextWidth.PIPE);
+    public static final Terminal NONE = new Terminal(
+            /* interactiveOutput= */ false, /* interactiveInput= */ false, AnsiStyle.PLAIN, TextWidth.PIPE);
 
     /**
      * Detects the terminal of the current process. The width comes from the launcher, as the

@@ -275,7 +275,8 @@ final class Ec2Hosts {
         if (!keyPair.exists()) {
             throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine."
                     + " Copy it from the machine that created the host."
-                    + " If it is lost and the host holds nothing that you need, erase and recreate the host with `skep apply -replace='" + tag.address() + "'`.");
+                    + " If it is lost and the host holds nothing that you need, erase and recreate the host with `skep apply -replace='"
+                    + tag.address() + "'`.");
         }
         if (settings.securityGroups().isEmpty()) {
             new Ec2SecurityGroups(region).ensure(tag, settings, instance.vpcId());

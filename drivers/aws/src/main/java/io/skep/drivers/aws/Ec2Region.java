@@ -79,7 +79,9 @@ record Ec2Region(
             throw interrupted;
         } catch (SdkClientException e) {
             throw new RemoteException(
-                    "EC2 in " + name + " did not respond to " + action + ": " + e.getMessage(), /* retryable= */ true, e);
+                    "EC2 in " + name + " did not respond to " + action + ": " + e.getMessage(),
+                    /* retryable= */ true,
+                    e);
         }
     }
 

@@ -79,7 +79,9 @@ final class GoogleErrors {
         if (status(failure) == 0) {
             String reason = String.valueOf(failure.getMessage());
             return new RemoteException(
-                    description + " failed: Compute Engine did not respond (" + reason + ")", /* retryable= */ true, failure);
+                    description + " failed: Compute Engine did not respond (" + reason + ")",
+                    /* retryable= */ true,
+                    failure);
         }
         ErrorResponse errorResponse = parseError(failure);
         // Omit the cause: it quotes the request, which may contain a private host key.

@@ -126,8 +126,8 @@ final class GoogleHosts {
     void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
         TopologyInstances instances = topologyInstances(site);
         Instance instance = findOwnInstance(instances, site, tag)
-                .orElseThrow(
-                        () -> new RemoteException("The instance of host " + tag.name() + " no longer exists", /* retryable= */ false));
+                .orElseThrow(() -> new RemoteException(
+                        "The instance of host " + tag.name() + " no longer exists", /* retryable= */ false));
         NamedInstance.of(instances.api(), instance, clock).setPower(desired);
     }
 

@@ -283,7 +283,13 @@ public final class ApplyOperation {
         ApplyResult checkConditions() {
             List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
             return new ApplyResult(
-                    state, List.of(), failures, List.of(), /* interrupted= */ false, conditions.evaluateChecks(), List.of());
+                    state,
+                    List.of(),
+                    failures,
+                    List.of(),
+                    /* interrupted= */ false,
+                    conditions.evaluateChecks(),
+                    List.of());
         }
 
         ApplyResult run(BoundedReadBack boundedReadBack) {
@@ -358,8 +364,8 @@ public final class ApplyOperation {
         private SortedMap<Address, Resource> resourcesAfterPlan() {
             TreeMap<Address, Resource> resources = new TreeMap<>();
             state.resources()
-                    .forEach((address, kept) ->
-                            resources.put(address, new Resource(address, kept.spec(), kept.dependencies(), /* location= */ "")));
+                    .forEach((address, kept) -> resources.put(
+                            address, new Resource(address, kept.spec(), kept.dependencies(), /* location= */ "")));
             plan.changes().forEach(change -> resources.remove(change.address()));
             resources.putAll(plan.desired());
             return resources;

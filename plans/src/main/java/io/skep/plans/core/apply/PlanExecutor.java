@@ -32,6 +32,7 @@ final class PlanExecutor {
      * depend on it.
      */
     private final boolean teardown;
+
     private final StepRunner runner;
     private final int parallelism;
     private final StopSignal stopSignal;
@@ -50,6 +51,7 @@ final class PlanExecutor {
     private final StepQueue ready;
     /** The worker threads that are running a step. */
     private final Set<Thread> running = new HashSet<>();
+
     private final Set<String> started = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
     private final List<StepOutcome.Failed> failed = new ArrayList<>();

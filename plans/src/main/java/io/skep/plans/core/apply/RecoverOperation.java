@@ -74,8 +74,9 @@ public final class RecoverOperation {
         // List the labeled resources. The lineage is an empty string while it is unknown.
         Ownership ownership = new Ownership(
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
-        List<OwnedResource> listed =
-                listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), /* reportFailures= */ false);
+        List<OwnedResource> listed = listOwned(
+                new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()),
+                /* reportFailures= */ false);
         // Determine the lineage, and the state to start from.
         SortedSet<String> lineages = new TreeSet<>();
         listed.forEach(owned -> lineages.add(owned.owner().lineage()));

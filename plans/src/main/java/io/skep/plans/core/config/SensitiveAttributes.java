@@ -163,7 +163,9 @@ public final class SensitiveAttributes {
      */
     private Value revealDropped(String path, Value value) {
         if (value instanceof Secret) {
-            return arrived.contains(value) && !type.outputs().contains(path) ? value : reveal(path, value, /* hides= */ true);
+            return arrived.contains(value) && !type.outputs().contains(path)
+                    ? value
+                    : reveal(path, value, /* hides= */ true);
         } else if (value instanceof Entries(var entries)) {
             TreeMap<String, Value> values = new TreeMap<>(entries);
             values.replaceAll((name, inner) -> revealDropped(path + "." + name, inner));

@@ -63,12 +63,19 @@ public record PlanOptions(
 
     /** Creates the options of a plan that is limited to the given targets. */
     public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
-        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.NORMAL, forgetUnreachable, /* refresh= */ true);
+        this(
+                targets,
+                List.of(),
+                List.of(),
+                destroy ? Mode.DESTROY : Mode.NORMAL,
+                forgetUnreachable,
+                /* refresh= */ true);
     }
 
     /** Returns the options of a plan of all resources in the given mode. */
     public static PlanOptions of(Mode mode) {
-        return new PlanOptions(List.of(), List.of(), List.of(), mode, /* forgetUnreachable= */ false, /* refresh= */ true);
+        return new PlanOptions(
+                List.of(), List.of(), List.of(), mode, /* forgetUnreachable= */ false, /* refresh= */ true);
     }
 
     /** Returns a copy with {@code -erase-volumes} set. */

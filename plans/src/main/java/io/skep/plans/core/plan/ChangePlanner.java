@@ -155,10 +155,9 @@ final class ChangePlanner {
         Address address = resource.address();
         Entries spec = decisions.spec(address, () -> deferredValues.resolveKnown(resource.spec()));
         specs.put(address, spec);
-        Change assumed =
-                address.is(Kinds.PROVIDER)
-                        ? new Change.NoOp(address)
-                        : new Change.Create(address, spec, /* resumed= */ false);
+        Change assumed = address.is(Kinds.PROVIDER)
+                ? new Change.NoOp(address)
+                : new Change.Create(address, spec, /* resumed= */ false);
         Decision decision = decisions.get(assumed, () -> question(address, Optional.empty()));
         changes.put(address, decision.change());
         plannedOutputs.put(address, decision.outputs());

@@ -27,7 +27,8 @@ public final class OperationPlan {
         SortedSet<String> predecessors = new TreeSet<>();
         for (Step step : steps) {
             String id = "operation/" + (planned.size() + 1);
-            planned.add(new PlannedStep(id, step, predecessors, /* completesChange= */ false, ResourceStatus.SETTLED, List.of()));
+            planned.add(new PlannedStep(
+                    id, step, predecessors, /* completesChange= */ false, ResourceStatus.SETTLED, List.of()));
             predecessors = new TreeSet<>(List.of(id));
         }
         return new Plan(

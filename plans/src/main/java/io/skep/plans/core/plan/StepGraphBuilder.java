@@ -75,7 +75,10 @@ final class StepGraphBuilder {
                         node.id(),
                         node.step(),
                         graph.predecessorIds(node),
-                        /* completesChange= */ graph.steps(node.step().address()).getLast().id().equals(node.id()),
+                        /* completesChange= */ graph.steps(node.step().address())
+                                .getLast()
+                                .id()
+                                .equals(node.id()),
                         statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING),
                         node.effects()))
                 .toList();
@@ -229,7 +232,8 @@ final class StepGraphBuilder {
                         .getOrDefault(dependency, List.of())
                         .forEach(deposed -> link(destroySteps.getOrDefault(deposed, List.of()), createOrUpdate));
             }
-            // Update the resource before destroying a dependency that it drops, or the old instance of a dependency that
+            // Update the resource before destroying a dependency that it drops, or the old instance of a dependency
+            // that
             // is replaced with create_before_destroy.
             if (isChangedInPlace(address)
                     && Sequencing.of(type(address)).waitsFor(context.change(dependency))

@@ -98,7 +98,14 @@ public final class Refresher {
      */
     public RefreshSnapshot refresh(State state, SortedMap<Address, Resource> desired, String topology)
             throws InterruptedException {
-        return new RefreshRun(state, desired, state.ownership(topology), Directives.NONE, /* readStored= */ true, /* pinSpecs= */ false).refresh();
+        return new RefreshRun(
+                        state,
+                        desired,
+                        state.ownership(topology),
+                        Directives.NONE,
+                        /* readStored= */ true,
+                        /* pinSpecs= */ false)
+                .refresh();
     }
 
     /**
@@ -113,7 +120,8 @@ public final class Refresher {
             Directives directives,
             boolean readStored)
             throws InterruptedException {
-        return new RefreshRun(state, desired, state.ownership(topology), directives, readStored, /* pinSpecs= */ true).refresh();
+        return new RefreshRun(state, desired, state.ownership(topology), directives, readStored, /* pinSpecs= */ true)
+                .refresh();
     }
 
     /** Returns a context for further reads, based on the results of a refresh. */
@@ -158,7 +166,8 @@ public final class Refresher {
                     outputs,
                     observed,
                     new RefreshCache(),
-                    /* absentFromTopology= */ address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
+                    /* absentFromTopology= */ address ->
+                            pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
                     desired);
         }
 

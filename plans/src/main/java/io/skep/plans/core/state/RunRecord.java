@@ -71,7 +71,8 @@ public record RunRecord(
     }
 
     public RunRecord withChanges(List<RunChange> planned) {
-        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
+        return new RunRecord(
+                serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
     }
 
     public RunRecord withFindings(List<RunFinding> found) {

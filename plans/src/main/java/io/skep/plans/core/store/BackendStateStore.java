@@ -356,8 +356,9 @@ public class BackendStateStore implements StateStore {
     }
 
     private RunRecord newRun(long serial, JournalEntry.Opened opened) {
-        RunOrigin runOrigin =
-                origin.map(Supplier::get).orElseGet(() -> new RunOrigin(opened.operation(), /* user= */ "", /* machine= */ "", /* job= */ "", /* version= */ ""));
+        RunOrigin runOrigin = origin.map(Supplier::get)
+                .orElseGet(() -> new RunOrigin(
+                        opened.operation(), /* user= */ "", /* machine= */ "", /* job= */ "", /* version= */ ""));
         return RunRecord.begin(serial, runOrigin, heldLock.isPresent(), opened);
     }
 

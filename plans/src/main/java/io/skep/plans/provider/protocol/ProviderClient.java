@@ -49,7 +49,8 @@ public interface ProviderClient {
         }
 
         public static Reply failure(String error) {
-            return new Reply(Value.NOTHING, /* privateData= */ "", List.of(), /* legacy= */ false, List.of(error), List.of());
+            return new Reply(
+                    Value.NOTHING, /* privateData= */ "", List.of(), /* legacy= */ false, List.of(error), List.of());
         }
 
         public Reply withValue(Value other) {

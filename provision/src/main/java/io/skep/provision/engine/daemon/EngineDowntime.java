@@ -70,7 +70,8 @@ public final class EngineDowntime {
         boolean notResponding = status.installed() && status.daemon().isEmpty();
         boolean mayHaveContainers = status.hasContainers() || notResponding;
         downtime.containersRecorded = mayHaveContainers && StandaloneContainers.isRecorded(reader);
-        // If an earlier apply refused a restart and this step declares one, the marker goes once the work has succeeded.
+        // If an earlier apply refused a restart and this step declares one, the marker goes once the work has
+        // succeeded.
         boolean removesMarker = downtime.isDeclared() && isRestartDue(reader, status);
         Entries outputs;
         try {
@@ -176,7 +177,8 @@ public final class EngineDowntime {
             return Optional.of("it was not up after " + waited.toSeconds() + " s " + TimeLimits.HINT + ". Its log: "
                     + host.readFailureLog());
         }
-        // Only the script that reopens the sockets prints to standard output: the socket unit's log, if that unit fails.
+        // Only the script that reopens the sockets prints to standard output: the socket unit's log, if that unit
+        // fails.
         if (!output.isSuccess() && !output.stdout().isBlank()) {
             return Optional.of(
                     "its socket could not be opened: " + output.stdout().strip());

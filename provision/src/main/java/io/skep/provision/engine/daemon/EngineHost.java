@@ -72,7 +72,8 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         String current = EngineFiles.readText(connection, EngineFiles.DAEMON_JSON);
         if (!JsonValues.parseObject(current.isBlank() ? "{}" : current).equals(Optional.of(read.daemonJson()))) {
             throw new RemoteException(
-                    name + ": " + EngineFiles.DAEMON_JSON + " was edited while skep was about to change it", /* retryable= */ true);
+                    name + ": " + EngineFiles.DAEMON_JSON + " was edited while skep was about to change it",
+                    /* retryable= */ true);
         }
     }
 

@@ -126,11 +126,16 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
                 && server.status(authority, current.certificate(), context.now())
                         .equals(ServerCertificate.VALID);
         if (keepCertificate) {
-            return new TlsFiles(socket, /* machineDropIn= */ "", authority.bundle(), current.certificate(), Optional.empty());
+            return new TlsFiles(
+                    socket, /* machineDropIn= */ "", authority.bundle(), current.certificate(), Optional.empty());
         }
         IssuedCertificate issued = server.issue(context, hostName);
         return new TlsFiles(
-                socket, /* machineDropIn= */ "", authority.bundle(), Pem.encode(issued.certificate()), Optional.of(issued.keyPem()));
+                socket,
+                /* machineDropIn= */ "",
+                authority.bundle(),
+                Pem.encode(issued.certificate()),
+                Optional.of(issued.keyPem()));
     }
 
     /** Fails if the engine could not listen on the configured address on this host. */

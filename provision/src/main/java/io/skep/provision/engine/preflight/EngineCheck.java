@@ -256,7 +256,11 @@ record EngineCheck(
                 EnvironmentFile.of(host.connection()).render(desired),
                 managesTls
                         ? new TlsFiles(
-                                current.socketDropIn(), /* machineDropIn= */ "", current.authorities(), current.certificate(), current.key())
+                                current.socketDropIn(),
+                                /* machineDropIn= */ "",
+                                current.authorities(),
+                                current.certificate(),
+                                current.key())
                         : current);
     }
 
@@ -371,7 +375,8 @@ record EngineCheck(
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
                 && !AvailableVersions.query(host, installer.get(), facts, version, /* forceUpdate= */ false)
                         .isInstallable()) {
-            AvailableVersions.query(host, installer.get(), facts, version, /* forceUpdate= */ true).checkAvailable(host.name());
+            AvailableVersions.query(host, installer.get(), facts, version, /* forceUpdate= */ true)
+                    .checkAvailable(host.name());
         }
     }
 

@@ -215,10 +215,26 @@ public record EngineSpec(
                             ROOTLESS,
                             new Type.Text(),
                             "Run the engine in rootless mode as this user. Not possible in a swarm."))
-            .withBlock(EngineSource.REPOSITORY, /* required= */ false, /* repeated= */ false, EngineSource.REPOSITORY_SCHEMA)
-            .withBlock(EngineSource.ARCHIVE.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.FILE_SCHEMA)
-            .withBlock(EngineSource.BUNDLE.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.BUNDLE_SCHEMA)
-            .withBlock(EngineSource.SCRIPT.keyword(), /* required= */ false, /* repeated= */ false, EngineSource.FILE_SCHEMA)
+            .withBlock(
+                    EngineSource.REPOSITORY,
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    EngineSource.REPOSITORY_SCHEMA)
+            .withBlock(
+                    EngineSource.ARCHIVE.keyword(),
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    EngineSource.FILE_SCHEMA)
+            .withBlock(
+                    EngineSource.BUNDLE.keyword(),
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    EngineSource.BUNDLE_SCHEMA)
+            .withBlock(
+                    EngineSource.SCRIPT.keyword(),
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    EngineSource.FILE_SCHEMA)
             .withBlock("proxy", /* required= */ false, /* repeated= */ false, PROXY)
             .withBlock(PruneSpec.BLOCK, /* required= */ false, /* repeated= */ false, PruneSpec.SCHEMA)
             .withBlock(TLS, /* required= */ false, /* repeated= */ false, TLS_SCHEMA);

@@ -163,7 +163,8 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
                 instanceof EngineInstaller.WithRootlessExtras installer)) {
             return;
         }
-        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.prepare(facts, /* forceUpdate= */ true));
+        CommandResult indexUpdate =
+                InstallEngine.runDetached(host, "lists", installer.prepare(facts, /* forceUpdate= */ true));
         CommandResult result = InstallEngine.runDetached(host, "rootless", installer.installRootlessExtras());
         if (!result.isSuccess()) {
             throw new RemoteException(

@@ -110,7 +110,8 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 host.connection().runDetached(host.context().stepId() + "-" + archive.contentId(), command, _ -> {});
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), /* retryable= */ false);
+                    host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()),
+                    /* retryable= */ false);
         }
         if (!PresentImages.read(host.connection(), status).containsAll(host.connection(), file, overridden)) {
             throw new RemoteException(

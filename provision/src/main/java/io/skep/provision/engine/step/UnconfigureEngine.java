@@ -89,7 +89,11 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         EngineFiles before = host.readFiles();
         Entries removed = removedSettings();
         EngineFiles after = OriginalSettings.giveBack(
-                host, reader, host.desiredFiles(before, Entries.NONE, removed, /* renewCertificate= */ false), Entries.NONE, removed);
+                host,
+                reader,
+                host.desiredFiles(before, Entries.NONE, removed, /* renewCertificate= */ false),
+                Entries.NONE,
+                removed);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }

@@ -62,6 +62,7 @@ public final class LockoutGuard {
 
     /** The paths that {@link #exempt} has named. */
     private final Set<String> harmless = new HashSet<>();
+
     private boolean onTrial;
     /** Whether the host must verify that SSH and the network still start at boot. */
     private boolean checksBoot;

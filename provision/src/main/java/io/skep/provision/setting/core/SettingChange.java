@@ -49,6 +49,7 @@ public final class SettingChange {
     private final SequencedSet<Diagnostic> warnings = new LinkedHashSet<>();
     /** What a removal does, in words for the plan. */
     private final SequencedSet<String> effects = new LinkedHashSet<>();
+
     private boolean losesContent;
 
     /** Whether an action changes more than the records. Only then do the block's reloads and restarts follow. */

@@ -208,7 +208,11 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
             // but creating the home may have copied one from /etc/skel by now.
             change.write(text.path(), HostText.join(lines), own, 0600, /* validate= */ "");
         } else {
-            text.write(change, lines, hasTrustedOwner(text.file().get(), uid) ? FileOwner.UNCHANGED : own, /* validate= */ "");
+            text.write(
+                    change,
+                    lines,
+                    hasTrustedOwner(text.file().get(), uid) ? FileOwner.UNCHANGED : own,
+                    /* validate= */ "");
         }
     }
 

@@ -232,7 +232,10 @@ public record FileSetting(
         Optional<HostFile> there = path.flatMap(seen.facts()::file);
         if (there.isPresent() && !bytes().map(HostFile::fingerprintOf).equals(there.map(HostFile::fingerprint))) {
             String field = seen.configured(CONTENT) instanceof Value.Nothing ? CONTENT_BASE64 : CONTENT;
-            seen.change(CONTENT_AT_NEW_PATH, seen.hide(seen.content(there, field, /* isForeign= */ false)), seen.configured(field));
+            seen.change(
+                    CONTENT_AT_NEW_PATH,
+                    seen.hide(seen.content(there, field, /* isForeign= */ false)),
+                    seen.configured(field));
         }
     }
 

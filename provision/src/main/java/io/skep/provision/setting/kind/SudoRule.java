@@ -115,7 +115,11 @@ record SudoRule(SettingFacts facts, String user) {
         if (lines.isEmpty()) {
             change.delete(path(user));
         } else {
-            text().write(change, lines, text().file().isEmpty() ? FileOwner.of(0, 0, 0440) : FileOwner.UNCHANGED, /* validate= */ "");
+            text().write(
+                            change,
+                            lines,
+                            text().file().isEmpty() ? FileOwner.of(0, 0, 0440) : FileOwner.UNCHANGED,
+                            /* validate= */ "");
         }
     }
 }

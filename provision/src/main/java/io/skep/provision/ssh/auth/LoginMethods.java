@@ -291,7 +291,8 @@ public final class LoginMethods {
         if (Values.revealed(secret) instanceof Text(String text)) {
             return text;
         }
-        throw new RemoteException("cannot log in to " + host + ": the " + description + " is not available", /* retryable= */ false);
+        throw new RemoteException(
+                "cannot log in to " + host + ": the " + description + " is not available", /* retryable= */ false);
     }
 
     private RemoteException failure(String reason) {

@@ -89,6 +89,7 @@ public final class SshConnector {
      * login.
      */
     private boolean booting;
+
     private Optional<Authentication> authentication = Optional.empty();
 
     public SshConnector(JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys) {
@@ -174,7 +175,9 @@ public final class SshConnector {
 
     private static RemoteException gaveUp(RemoteException last, Duration timeout) {
         return new RemoteException(
-                last.getMessage() + ". No attempt succeeded " + TimeLimits.within(timeout), /* retryable= */ true, last);
+                last.getMessage() + ". No attempt succeeded " + TimeLimits.within(timeout),
+                /* retryable= */ true,
+                last);
     }
 
     private void recordRejection(LoginRejectedException rejection) {

@@ -32,7 +32,8 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
                             ? SavedImage.placeholder(image, platform)
                             : save.image(context, locations, image));
         } catch (IOException e) {
-            throw new RemoteException("cannot copy " + image.text() + " to " + target.host() + ": " + e, /* retryable= */ false, e);
+            throw new RemoteException(
+                    "cannot copy " + image.text() + " to " + target.host() + ": " + e, /* retryable= */ false, e);
         }
     }
 
@@ -54,7 +55,8 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
                 if (containerd) {
                     requireUnpacked(target, image, platform);
                     if (present > 0 && !images.canExport(image, saved.blobPaths())) {
-                        throw new RemoteException(target.host() + " has them only in another compression", /* retryable= */ false);
+                        throw new RemoteException(
+                                target.host() + " has them only in another compression", /* retryable= */ false);
                     }
                 }
                 return;
@@ -90,7 +92,8 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         target.load(saved.archiveWithout(present));
         if (new EngineImages(target).platformOf(image).isEmpty()) {
             throw new RemoteException(
-                    target.host() + ": the engine loaded " + image.text() + ", but does not list it", /* retryable= */ false);
+                    target.host() + ": the engine loaded " + image.text() + ", but does not list it",
+                    /* retryable= */ false);
         }
     }
 

@@ -83,7 +83,8 @@ final class LocalDocker implements Connection {
         try {
             return new ProcessStream(new ProcessBuilder("docker", "system", "dial-stdio").start());
         } catch (IOException e) {
-            throw new RemoteException("the `docker` command is not installed on this machine", /* retryable= */ false, e);
+            throw new RemoteException(
+                    "the `docker` command is not installed on this machine", /* retryable= */ false, e);
         }
     }
 

@@ -66,7 +66,8 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         JsonNode manifest = EngineJson.parse(directory.read("manifest.json")).path(0);
         if (!manifest.has("Config")) {
             throw new RemoteException(
-                    directory.location().label() + ": `docker save` left out the image's content", /* retryable= */ false);
+                    directory.location().label() + ": `docker save` left out the image's content",
+                    /* retryable= */ false);
         }
         String config = new String(directory.read(manifest.path("Config").asString("")), StandardCharsets.UTF_8);
         String[] paths =

@@ -111,7 +111,9 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             }
             throw findProblem(context, id, endedTasks)
                     .map(problem -> new RemoteException(
-                            "after the engine restart on " + address.label() + ", " + problem + ADVICE, /* retryable= */ false, timeout))
+                            "after the engine restart on " + address.label() + ", " + problem + ADVICE,
+                            /* retryable= */ false,
+                            timeout))
                     .orElse(timeout);
         }
     }

@@ -287,7 +287,9 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                         pending -> pending.isEmpty() || isGracePeriodOver(),
                         ReplicaWaiter::describe);
             } catch (RemoteException e) {
-                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, /* retryable= */ false, e) : e;
+                throw e.retryable()
+                        ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, /* retryable= */ false, e)
+                        : e;
             }
         }
 

@@ -39,7 +39,8 @@ final class AddressRedirect {
             for (Command delete : deleteCommands(
                     executable, host.query(listCommand(executable)).stdout())) {
                 if (!host.run(delete).isSuccess()) {
-                    throw new RemoteException("could not remove an iptables rule: " + delete.line(), /* retryable= */ true);
+                    throw new RemoteException(
+                            "could not remove an iptables rule: " + delete.line(), /* retryable= */ true);
                 }
                 hadRule = true;
             }
@@ -76,7 +77,8 @@ final class AddressRedirect {
     }
 
     static Command listCommand(String executable) {
-        return command(List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), /* mutating= */ false);
+        return command(
+                List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), /* mutating= */ false);
     }
 
     /**

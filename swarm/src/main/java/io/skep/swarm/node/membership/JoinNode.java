@@ -169,7 +169,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         }
         if (membership.isLocked() && NodeDocument.storedId(context, address).isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it", /* retryable= */ false);
+                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it",
+                    /* retryable= */ false);
         }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
@@ -184,7 +185,9 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             return false;
         }
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
-        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.describeState() + ")", /* retryable= */ false)
+        throw new RemoteException(
+                        engine.host() + ": " + problem + " (" + membership.describeState() + ")",
+                        /* retryable= */ false)
                 .advising(SwarmDirectory.stepsToLeave(context, address, membership));
     }
 
@@ -238,7 +241,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             SwarmView swarm = manager.swarm();
             Matcher token = TOKEN.matcher(swarm.joinToken(asManager));
             if (!token.matches()) {
-                throw new RemoteException(manager.host() + ": the manager returned an invalid join token", /* retryable= */ false);
+                throw new RemoteException(
+                        manager.host() + ": the manager returned an invalid join token", /* retryable= */ false);
             }
             verifyCa(manager, context, token.group(1));
             return new JoinParameters(

@@ -114,7 +114,8 @@ public record LeaveSwarm(
         Quorum quorum = Quorum.of(engine.nodes(), id);
         if (swarmFate.equals(DemoteNode.SWARM_STAYS) || quorum.remaining() > 0) {
             throw new RemoteException(
-                    "The manager " + address.label() + " cannot leave the swarm before it is demoted", /* retryable= */ false);
+                    "The manager " + address.label() + " cannot leave the swarm before it is demoted",
+                    /* retryable= */ false);
         }
         requireOnlyManagedServices(context, engine);
     }

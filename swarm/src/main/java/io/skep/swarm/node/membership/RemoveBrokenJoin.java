@@ -60,7 +60,8 @@ public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
             throws RemoteException, InterruptedException {
         if (!orphans.stream().allMatch(NodeView::isDown)) {
             throw new RemoteException(
-                    "the managers do not know yet whether a previous node of " + address.label() + " is down", /* retryable= */ true);
+                    "the managers do not know yet whether a previous node of " + address.label() + " is down",
+                    /* retryable= */ true);
         }
         for (NodeView entry : orphans) {
             String id = entry.id();

@@ -31,6 +31,7 @@ public final class NodeDocument {
 
     /** The attribute that is true if both the host's engine and the managers report the node as a member. */
     public static final String JOINED = "joined";
+
     public static final String LOCKED = "locked";
     public static final String EXCLUSIVE = "exclusive";
     /** The attribute that lists the labels which the topology does not set. Only an exclusive node has it. */
@@ -59,7 +60,8 @@ public final class NodeDocument {
     /** Returns a node's ID from the state, or throws an error that names the node. */
     public static String requiredId(ReadContext context, Address node) throws RemoteException {
         return storedId(context, node)
-                .orElseThrow(() -> new RemoteException(node.label() + ": the node ID is not known yet", /* retryable= */ false));
+                .orElseThrow(() ->
+                        new RemoteException(node.label() + ": the node ID is not known yet", /* retryable= */ false));
     }
 
     /** Returns the node's attributes under their names in the spec. */
@@ -143,7 +145,8 @@ public final class NodeDocument {
                 timeout,
                 failure,
                 () -> Managers.executeOnce(context, manager -> manager.findNode(id))
-                        .orElseThrow(() -> new RemoteException("the managers do not list the node " + id, /* retryable= */ true)),
+                        .orElseThrow(() ->
+                                new RemoteException("the managers do not list the node " + id, /* retryable= */ true)),
                 awaited,
                 NodeView::describe));
     }

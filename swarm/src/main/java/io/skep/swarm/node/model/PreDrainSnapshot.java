@@ -83,7 +83,8 @@ public record PreDrainSnapshot(
     public static PreDrainSnapshot required(ReadContext context, Address node) throws RemoteException {
         return fromOutputs(context.outputs(node))
                 .orElseThrow(() -> new RemoteException(
-                        node.label() + ": the status of the services before the drain was not recorded", /* retryable= */ false));
+                        node.label() + ": the status of the services before the drain was not recorded",
+                        /* retryable= */ false));
     }
 
     /** Returns the snapshot as node outputs. */

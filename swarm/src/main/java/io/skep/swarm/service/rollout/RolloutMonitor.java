@@ -45,6 +45,7 @@ final class RolloutMonitor {
     private final boolean global;
     /** Whether the restart condition lets a task end successfully, so that a completed task counts as ready. */
     private final boolean mayComplete;
+
     private final boolean neverRestarts;
     private final Set<String> ignoredTaskIds;
     private final Consumer<String> progressListener;
@@ -63,9 +64,11 @@ final class RolloutMonitor {
     private List<String> stalledTasks = List.of();
     /** The running tasks that are being watched for the stability period. Any change of the set restarts the period. */
     private Set<String> stableTaskIds = Set.of();
+
     private Instant stableSince = Instant.MIN;
     /** When the number of ready tasks last reached a new maximum. The progress timeout counts from here. */
     private Instant lastProgress;
+
     private long maxReadyCount = -1;
     private boolean allTasksRun;
 

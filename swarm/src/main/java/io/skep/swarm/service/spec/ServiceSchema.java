@@ -35,7 +35,11 @@ public final class ServiceSchema {
                     new Type.ListOf(TEXT, /* ordered= */ false),
                     NO_ITEMS,
                     "Additional DNS names of the service on this network."),
-            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the network's driver."));
+            defaulted(
+                    "options",
+                    new Type.MapOf(TEXT, /* shared= */ false),
+                    Entries.NONE,
+                    "Options of the network's driver."));
 
     static final Schema PORT = Schema.of(
             required("target", INTEGER, "The port the container listens on."),
@@ -80,7 +84,8 @@ public final class ServiceSchema {
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver."),
-            defaulted("options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
+            defaulted(
+                    "options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
 
     public static final Schema SCHEMA = Schema.of(
                     required("image", TEXT, "The container image."),
@@ -122,7 +127,8 @@ public final class ServiceSchema {
                             oneOf("vip", "dnsrr"),
                             Values.text("vip"),
                             "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
-                    defaulted("labels", new Type.MapOf(TEXT, /* shared= */ true), Entries.NONE, "Labels of the service."),
+                    defaulted(
+                            "labels", new Type.MapOf(TEXT, /* shared= */ true), Entries.NONE, "Labels of the service."),
                     defaulted(
                             "wait",
                             DURATION,
@@ -134,25 +140,50 @@ public final class ServiceSchema {
             .withBlock("network", /* required= */ false, /* repeated= */ true, NETWORK)
             .withBlock("secret", /* required= */ false, /* repeated= */ true, SECRET_FILE)
             .withBlock("config", /* required= */ false, /* repeated= */ true, fileSchema(Kinds.CONFIG, "/NAME"))
-            .withBlock("update", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue", "rollback"))
-            .withBlock("rollback", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue"))
+            .withBlock(
+                    "update",
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    rolloutSchema("5s", "pause", "continue", "rollback"))
+            .withBlock(
+                    "rollback", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue"))
             .withBlock("restart", /* required= */ false, /* repeated= */ false, RESTART)
-            .withBlock("health", /* required= */ false, /* repeated= */ false, HEALTH.withAttributes(FIELDS.attributesOf("health")))
+            .withBlock(
+                    "health",
+                    /* required= */ false,
+                    /* repeated= */ false,
+                    HEALTH.withAttributes(FIELDS.attributesOf("health")))
             .withBlock("dns", /* required= */ false, /* repeated= */ false, blockSchema("dns"))
             .withBlock(
                     "resources",
                     /* required= */ false,
                     /* repeated= */ false,
                     Schema.EMPTY
-                            .withBlock("limits", /* required= */ false, /* repeated= */ false, blockSchema("resources.limits"))
-                            .withBlock("reservations", /* required= */ false, /* repeated= */ false, blockSchema("resources.reservations")))
+                            .withBlock(
+                                    "limits",
+                                    /* required= */ false,
+                                    /* repeated= */ false,
+                                    blockSchema("resources.limits"))
+                            .withBlock(
+                                    "reservations",
+                                    /* required= */ false,
+                                    /* repeated= */ false,
+                                    blockSchema("resources.reservations")))
             .withBlock(
                     "privileges",
                     /* required= */ false,
                     /* repeated= */ false,
                     blockSchema("privileges")
-                            .withBlock("seccomp", /* required= */ false, /* repeated= */ false, blockSchema("privileges.seccomp"))
-                            .withBlock("selinux", /* required= */ false, /* repeated= */ false, blockSchema("privileges.selinux"))
+                            .withBlock(
+                                    "seccomp",
+                                    /* required= */ false,
+                                    /* repeated= */ false,
+                                    blockSchema("privileges.seccomp"))
+                            .withBlock(
+                                    "selinux",
+                                    /* required= */ false,
+                                    /* repeated= */ false,
+                                    blockSchema("privileges.selinux"))
                             .withBlock(
                                     "credential_spec",
                                     /* required= */ false,

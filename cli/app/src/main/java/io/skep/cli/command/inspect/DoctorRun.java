@@ -150,7 +150,10 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                     NetworkFit.read(manager.engine(), manager.membership().cluster()));
         } catch (RemoteException e) {
             findings.add(Problem.warning(
-                    "mtu", /* host= */ "", "the overlay networks were not checked: " + e.getMessage(), "Run `skep doctor` again"));
+                    "mtu",
+                    /* host= */ "",
+                    "the overlay networks were not checked: " + e.getMessage(),
+                    "Run `skep doctor` again"));
             return Optional.empty();
         }
     }

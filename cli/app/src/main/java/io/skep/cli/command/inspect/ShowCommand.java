@@ -95,7 +95,8 @@ public final class ShowCommand extends ChildCommand {
 
     private String renderState(Optional<State> state) {
         if (json) {
-            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
+            return new PlanJson(SkepVersion.NUMBER)
+                    .renderState(state.orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         }
         return state.map(current -> StateView.render(current, style())).orElse("No state exists yet.");
     }
@@ -127,7 +128,10 @@ public final class ShowCommand extends ChildCommand {
                 + cost.map(fleetCost -> CostView.render(fleetCost, style()).strip() + "\n\n")
                         .orElse("")
                 + PlanConclusion.render(
-                        plan, view.planDetail(), new DiagnosticsView(style(), width.columns(), /* compact= */ false), width);
+                        plan,
+                        view.planDetail(),
+                        new DiagnosticsView(style(), width.columns(), /* compact= */ false),
+                        width);
     }
 
     private AnsiStyle style() {

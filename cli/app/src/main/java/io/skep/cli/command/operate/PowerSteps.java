@@ -58,8 +58,9 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         SortedMap<Address, PowerHost> powerOff = new TreeMap<>();
         hosts.forEach(host -> powerOff.put(host, powerStep(host, offState)));
         List<Address> members = hosts.stream().filter(this::isSwarmMember).toList();
-        Optional<ShutdownPlan> shutdown =
-                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, /* restart= */ false, /* force= */ false));
+        Optional<ShutdownPlan> shutdown = members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ShutdownPlan.of(context, members, /* restart= */ false, /* force= */ false));
         List<Step> steps = new ArrayList<>();
         for (Address host : hosts) {
             shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.node(), surge())));

@@ -72,8 +72,8 @@ public final class OrphansCommand extends TopologyCommand {
         SalvageResult salvaged = session.backend().store().salvage();
         salvaged.messages().forEach(runner::print);
         State state = salvaged.state()
-                .orElseGet(() ->
-                        OrphanStateStore.of(topology.name(), /* lineage= */ "", /* hosts= */ List.of()).state());
+                .orElseGet(() -> OrphanStateStore.of(topology.name(), /* lineage= */ "", /* hosts= */ List.of())
+                        .state());
         OtherWorkspaces otherWorkspaces = OtherWorkspaces.of(session.skep(), options.variableInputs());
         if (lostLineage != null) {
             // No state but some messages: a state exists, and none of it could be read.

@@ -69,9 +69,10 @@ public final class ApplyCommand extends TopologyCommand {
 
     private ExitCode applySaved(CommandSession session, Path planFile) throws InterruptedException {
         if (destroy || options.planning().hasPlanShapingOptions()) {
-            throw new UserError("-target, -exclude, -replace, -refresh-only, -forget-unreachable, -erase-volumes and -destroy"
-                    + " cannot be used with a saved plan, which is applied as is."
-                    + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
+            throw new UserError(
+                    "-target, -exclude, -replace, -refresh-only, -forget-unreachable, -erase-volumes and -destroy"
+                            + " cannot be used with a saved plan, which is applied as is."
+                            + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
         Plan plan = session.loadSavedPlan(planFile);
         session.planner().requireNoHazard(plan);

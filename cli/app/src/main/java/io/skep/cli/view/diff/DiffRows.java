@@ -45,7 +45,8 @@ public final class DiffRows {
 
     private static DiffRow ofOutput(String name, Value value) {
         if (value instanceof Entries(var entries) && !entries.isEmpty()) {
-            return new DiffRow.Group(/* symbol= */ "", name, "{", ofOutputs(entries), "}", /* forcesReplacement= */ false);
+            return new DiffRow.Group(
+                    /* symbol= */ "", name, "{", ofOutputs(entries), "}", /* forcesReplacement= */ false);
         } else if (ValueLayout.isList(value) && !ValueLayout.fitsOneLine(value)) {
             List<DiffRow> elements = ValueLayout.elements(value).stream()
                     .map(element -> ofOutput(/* name= */ "", element))
@@ -126,7 +127,8 @@ public final class DiffRows {
             if (Objects.equals(before.get(key), after.get(key))) {
                 unchanged++;
             } else {
-                rows.add(changed(ValuePrinter.printKey(key), before.get(key), after.get(key), /* forcesReplacement= */ false));
+                rows.add(changed(
+                        ValuePrinter.printKey(key), before.get(key), after.get(key), /* forcesReplacement= */ false));
             }
         }
         if (unchanged > 0) {

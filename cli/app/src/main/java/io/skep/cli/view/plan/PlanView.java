@@ -78,7 +78,8 @@ public final class PlanView {
             PlanDetail detail,
             TextWidth width) {
         return changes(plan, types, priorOutputs, style, detail, width)
-                + PlanConclusion.render(plan, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
+                + PlanConclusion.render(
+                        plan, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
     }
 
     /** Renders a plan without its conclusion. The result is either an empty string or ends with an empty line. */

@@ -33,6 +33,7 @@ public final class LiveProgress implements ProgressDisplay {
 
     /** The number of live rows now on screen, which the next draw erases. */
     private int drawnRows;
+
     private int spinnerFrame;
     private boolean closed;
 

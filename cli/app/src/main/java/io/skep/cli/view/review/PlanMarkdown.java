@@ -35,6 +35,7 @@ public final class PlanMarkdown {
      * follows in a replacement's symbol, such as {@code -/+}.
      */
     private static final Pattern LEADING_SYMBOL = Pattern.compile("(?m)^( +)\u001b\\[3[123]m([-+~])\u001b\\[0m(/?)");
+
     private static final Pattern BACKTICKS = Pattern.compile("`+");
 
     private PlanMarkdown() {}

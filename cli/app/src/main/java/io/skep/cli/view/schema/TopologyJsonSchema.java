@@ -43,18 +43,39 @@ public final class TopologyJsonSchema {
 
     private ObjectNode document(List<BlockType> blocks, List<BackendType> backends) {
         definitions.set(ValueJsonSchema.EXPRESSION, ValueJsonSchema.expression());
-        ObjectNode root = body("topology", Schema.EMPTY, /* allowsDynamic= */ false).withObjectProperty("properties");
-        builtIn(root, "skep", LanguageBlocks.settings(backends), /* named= */ false, "The topology's name and state settings.");
+        ObjectNode root =
+                body("topology", Schema.EMPTY, /* allowsDynamic= */ false).withObjectProperty("properties");
+        builtIn(
+                root,
+                "skep",
+                LanguageBlocks.settings(backends),
+                /* named= */ false,
+                "The topology's name and state settings.");
         builtIn(root, "variable", LanguageBlocks.VARIABLE, /* named= */ true, "Input variables, by name.");
         root.set("locals", oneOrMore(ofType("object")).put("description", "Named values, used as local.NAME."));
         builtIn(root, "output", LanguageBlocks.OUTPUT, /* named= */ true, "Values to show after an apply, by name.");
-        builtIn(root, "module", LanguageBlocks.MODULE, /* named= */ true, "Module calls, by name. Other keys set variables.");
+        builtIn(
+                root,
+                "module",
+                LanguageBlocks.MODULE,
+                /* named= */ true,
+                "Module calls, by name. Other keys set variables.");
         definitions.withObjectProperty("module").put("additionalProperties", true);
-        builtIn(root, "policy", LanguageBlocks.POLICY, /* named= */ true, "Rules that every plan must satisfy, by name.");
+        builtIn(
+                root,
+                "policy",
+                LanguageBlocks.POLICY,
+                /* named= */ true,
+                "Rules that every plan must satisfy, by name.");
         builtIn(root, "check", LanguageBlocks.CHECK, /* named= */ true, "Assertions that only warn, by name.");
         builtIn(root, "moved", LanguageBlocks.MOVED, /* named= */ false, "Resources that have a new address.");
         builtIn(root, "removed", LanguageBlocks.REMOVED, /* named= */ false, "Resources that leave the topology.");
-        builtIn(root, "import", LanguageBlocks.IMPORT, /* named= */ false, "Existing objects to bring under management.");
+        builtIn(
+                root,
+                "import",
+                LanguageBlocks.IMPORT,
+                /* named= */ false,
+                "Existing objects to bring under management.");
         body("lifecycle", LanguageBlocks.LIFECYCLE, /* allowsDynamic= */ false)
                 .withArray("/properties/ignore_changes/anyOf")
                 .add(object().put("const", "all"));
@@ -80,7 +101,12 @@ public final class TopologyJsonSchema {
      * field, because only the provider knows their fields.
      */
     private void addProviderBlocks(ObjectNode root) {
-        builtIn(root, "terraform", LanguageBlocks.TERRAFORM, /* named= */ false, "The providers that the topology requires.");
+        builtIn(
+                root,
+                "terraform",
+                LanguageBlocks.TERRAFORM,
+                /* named= */ false,
+                "The providers that the topology requires.");
         body("provider", LanguageBlocks.PROVIDER, /* allowsDynamic= */ false).put("additionalProperties", true);
         root.set(
                 "provider",

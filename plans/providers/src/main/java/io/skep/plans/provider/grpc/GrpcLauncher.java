@@ -87,10 +87,12 @@ public final class GrpcLauncher implements ProviderLauncher {
 
         private ProtoMessage requestSchema(PluginChannel channel) throws RemoteException, InterruptedException {
             ProtoMessage response = channel.call("GetSchema", "GetProviderSchema", ProtoMessage.EMPTY);
-            List<String> errors = GrpcProvider.messages(program, response.messages(/* diagnostics */ 4), /* warnings= */ false);
+            List<String> errors =
+                    GrpcProvider.messages(program, response.messages(/* diagnostics */ 4), /* warnings= */ false);
             if (!errors.isEmpty()) {
                 throw new RemoteException(
-                        "the provider " + program.name() + " has no valid schema: " + String.join("; ", errors), /* retryable= */ false);
+                        "the provider " + program.name() + " has no valid schema: " + String.join("; ", errors),
+                        /* retryable= */ false);
             }
             return response;
         }

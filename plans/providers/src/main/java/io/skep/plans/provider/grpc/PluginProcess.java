@@ -57,6 +57,7 @@ final class PluginProcess {
      * is not a secret.
      */
     private static final String COOKIE = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
+
     private static final Duration MAX_START = Duration.ofMinutes(1);
     private static final int KEPT_LINES = 8;
     private static final int MAX_LINE = 500;
@@ -107,7 +108,8 @@ final class PluginProcess {
                     sockets.toString()));
             process = builder.start();
         } catch (IOException e) {
-            throw new RemoteException("cannot start the provider " + program.name() + ": " + e.getMessage(), /* retryable= */ false, e);
+            throw new RemoteException(
+                    "cannot start the provider " + program.name() + ": " + e.getMessage(), /* retryable= */ false, e);
         }
         drain(process.inputReader(StandardCharsets.UTF_8), firstLine::complete, () -> firstLine.complete(""));
         errorReader = drain(process.errorReader(StandardCharsets.UTF_8), this::keep, () -> {});

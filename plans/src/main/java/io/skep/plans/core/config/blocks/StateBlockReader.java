@@ -85,8 +85,8 @@ public final class StateBlockReader {
                         "Unknown block", block.title() + " does not accept nested blocks.", nested.header())));
         block.body()
                 .attributes()
-                .forEach(attribute ->
-                        readString(attribute, /* mustBeSensitive= */ false).ifPresent(text -> attributes.put(attribute.name(), text)));
+                .forEach(attribute -> readString(attribute, /* mustBeSensitive= */ false)
+                        .ifPresent(text -> attributes.put(attribute.name(), text)));
         return new StateSettings.BackendConfig(block.type(), attributes);
     }
 
@@ -133,8 +133,10 @@ public final class StateBlockReader {
 
     private Optional<StateSettings.KeySource> readKeyAttribute(AttributeSyntax attribute) {
         return switch (attribute.name()) {
-            case "passphrase" -> readString(attribute, /* mustBeSensitive= */ true).map(StateSettings.KeySource.Passphrase::new);
-            case "passphrase_file" -> readString(attribute, /* mustBeSensitive= */ false).map(StateSettings.KeySource.PassphraseFile::new);
+            case "passphrase" ->
+                readString(attribute, /* mustBeSensitive= */ true).map(StateSettings.KeySource.Passphrase::new);
+            case "passphrase_file" ->
+                readString(attribute, /* mustBeSensitive= */ false).map(StateSettings.KeySource.PassphraseFile::new);
             default -> readProgram(attribute);
         };
     }

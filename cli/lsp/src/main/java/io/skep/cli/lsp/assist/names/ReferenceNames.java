@@ -165,7 +165,9 @@ final class ReferenceNames {
 
     private static List<LanguageElement> attributesOf(BlockType type) {
         List<LanguageElement> attributes = new ArrayList<>();
-        type.schema().attributes().forEach(attribute -> attributes.add(SchemaElements.attribute(attribute, /* isOfResource= */ true)));
+        type.schema()
+                .attributes()
+                .forEach(attribute -> attributes.add(SchemaElements.attribute(attribute, /* isOfResource= */ true)));
         for (Nested nested : type.schema().blocks()) {
             attributes.add(LanguageElement.of(nested.name(), CompletionItemKind.Property, "block"));
         }

@@ -40,7 +40,8 @@ final class TestFileSchema {
             .withBlock("world", /* required= */ false, /* repeated= */ false, WORLD)
             .withBlock("assert", /* required= */ false, /* repeated= */ true, LanguageBlocks.CONDITION);
 
-    static final Schema FILE = withValues(Schema.EMPTY.withBlock("run", /* required= */ false, /* repeated= */ true, withValues(RUN)));
+    static final Schema FILE =
+            withValues(Schema.EMPTY.withBlock("run", /* required= */ false, /* repeated= */ true, withValues(RUN)));
 
     private TestFileSchema() {}
 

@@ -65,7 +65,9 @@ public record EditorCursor(List<BlockSketch> blocks, List<ItemSketch> siblings, 
     private static Optional<CursorTarget> labelAt(BlockSketch block, String text, int offset) {
         if (block.labels().isEmpty()) {
             boolean isInHeader = offset < block.bodyStart().orElse(Integer.MAX_VALUE);
-            return isInHeader ? Optional.of(new OnLabel(WordSketch.emptyAt(offset), block, /* isQuoted= */ false)) : Optional.empty();
+            return isInHeader
+                    ? Optional.of(new OnLabel(WordSketch.emptyAt(offset), block, /* isQuoted= */ false))
+                    : Optional.empty();
         }
         WordSketch label = block.labels().getFirst();
         boolean isQuoted = text.charAt(label.start() - 1) == '"';
