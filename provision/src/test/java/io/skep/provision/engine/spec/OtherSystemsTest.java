@@ -82,11 +82,11 @@ class OtherSystemsTest {
         Map<Integer, Command> syntheticCommands() {
             Map<Integer, Command> commands = new TreeMap<>();
             if (this == ALPINE) {
-                List.of(10, 12, 51, 53, 119).forEach(position -> commands.put(position, HostSetup.COMMAND));
-                List.of(23, 68, 89, 108, 128).forEach(position -> commands.put(position, ContainerCheck.COMMAND));
-                List.of(63, 75, 94).forEach(position -> commands.put(position, Forwarding.KEEP));
-                commands.put(61, EngineStatus.COMMAND);
-                commands.put(118, Transcript.readOf(OriginalSettings.RECORD));
+                List.of(10, 12, 51, 54, 120).forEach(position -> commands.put(position, HostSetup.COMMAND));
+                List.of(23, 69, 90, 109, 129).forEach(position -> commands.put(position, ContainerCheck.COMMAND));
+                List.of(64, 76, 95).forEach(position -> commands.put(position, Forwarding.KEEP));
+                commands.put(62, EngineStatus.COMMAND);
+                commands.put(119, Transcript.readOf(OriginalSettings.RECORD));
             }
             return commands;
         }
