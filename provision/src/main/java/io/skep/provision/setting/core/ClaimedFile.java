@@ -216,7 +216,7 @@ public record ClaimedFile(String record, String path) {
         if (!notes.has(EARLIER)
                 && notes.text(WRITTEN).equals(HostFile.NONE)
                 && change.facts().file(path).isPresent()) {
-            // The path was empty so far, and a file has appeared. Claiming the path anew saves that file.
+            // The path was empty so far, and a file has appeared. Claiming the path again saves that file.
             notes.remove(CLAIMED);
         }
         if (claim(change) && noteAndCompare(change, HostFile.NONE)) {

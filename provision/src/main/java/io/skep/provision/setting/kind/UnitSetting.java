@@ -275,7 +275,7 @@ public record UnitSetting(
         set(change, state, boots, runs, rewritten);
     }
 
-    /** Enables the unit anew if its new file has another [Install] section. */
+    /** Enables the unit again if its new file has another [Install] section. */
     private void relink(SettingChange change) {
         change.guard().controls(unit());
         change.run("relink_unit", unit(), change.facts().first("install", unit()));
