@@ -3,11 +3,15 @@ package io.skep.provision.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.apply.Hosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.readings.RememberingHosts;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -61,6 +65,21 @@ class EngineEffectsTest {
         new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(context.withoutEffects());
 
         assertThat(engine.host.changes()).contains(EngineService.RESTART.line());
+    }
+
+    @Test
+    void an_undeclared_restart_is_refused_if_the_engine_has_gained_a_container_since_the_refresh() throws Exception {
+        Hosts run = new RememberingHosts(new FixedConnectionHosts(engine.host), context::now);
+        context.withHost("alpha", run.connect(ENGINE.host(), Entries.NONE));
+        // The step shares this refresh's reading, in which the engine is idle.
+        read(RUNNING);
+        engine.withContainers(1);
+
+        assertThatThrownBy(() -> new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(context.withoutEffects()))
+                .hasMessageContaining(
+                        "alpha: Docker Engine needs a restart that the plan did not show, so it was not restarted");
+
+        assertThat(engine.host.changes()).containsExactly("write " + EngineDowntime.RESTART_MARKER + " 0644");
     }
 
     @Test
@@ -153,5 +172,17 @@ class EngineEffectsTest {
 
     private String daemonJson() {
         return engine.host.file(EngineFiles.DAEMON_JSON).orElseThrow();
+    }
+
+    private record FixedConnectionHosts(Connection connection) implements Hosts {
+        @Override
+        public Looking connectReadOnly(Address host, Entries outputs) {
+            return connection;
+        }
+
+        @Override
+        public Connection connect(Address host, Entries outputs) {
+            return connection;
+        }
     }
 }
