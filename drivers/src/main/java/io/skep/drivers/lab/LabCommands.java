@@ -27,6 +27,7 @@ final class LabCommands {
 
     private static final String INSPECT_FORMAT = """
             id={{.Id}}
+            name={{.Name}}
             status={{.State.Status}}
             started={{.State.StartedAt}}
             topology={{index .Config.Labels "%s"}}
@@ -89,7 +90,13 @@ final class LabCommands {
 
     /** Inspects a container, printing one {@code key=value} property per line. */
     static ToolCommand inspect(String id) {
-        return docker("inspect", "--type", "container", "--format", INSPECT_FORMAT, id);
+        return inspect(List.of(id));
+    }
+
+    /** Inspects several containers. The lines of each begin with its {@code id}. */
+    static ToolCommand inspect(List<String> containers) {
+        return docker("inspect", "--type", "container", "--format", INSPECT_FORMAT)
+                .with(containers);
     }
 
     /**

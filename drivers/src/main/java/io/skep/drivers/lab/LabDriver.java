@@ -38,6 +38,7 @@ public final class LabDriver implements Driver, PowerControl {
     private final LocalMachine machine;
     private final HostImage images;
     private final CapabilityDetector capabilities;
+    private final ContainerLookups lookups;
     private final Map<TopologyKey, SharedLabResources> sharedResourcesByTopology = new ConcurrentHashMap<>();
     private Optional<DockerEndpoint> cachedEngine = Optional.empty();
 
@@ -60,6 +61,7 @@ public final class LabDriver implements Driver, PowerControl {
         this.machine = machine;
         this.images = new HostImage(docker, machine);
         this.capabilities = new CapabilityDetector(docker);
+        this.lookups = new ContainerLookups(docker);
     }
 
     @Override
@@ -81,10 +83,9 @@ public final class LabDriver implements Driver, PowerControl {
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
         // A host that has kept its name needs no listing, which would report any other failure too.
-        CommandResult named = docker.run(LabCommands.inspect(HostLabels.localName(tag)));
-        LabHost host = LabHost.parse(named.stdout());
-        if (named.isSuccess() && host.matches(tag)) {
-            return Optional.of(host.toFound(engine, loginKey(site)));
+        Optional<LabHost> named = lookups.named(HostLabels.localName(tag)).filter(host -> host.matches(tag));
+        if (named.isPresent()) {
+            return Optional.of(named.get().toFound(engine, loginKey(site)));
         }
         LabContainers containers = listContainers(engine);
         Optional<LabeledObject> container = containers.find(tag);

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Values;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,12 +22,27 @@ import java.util.stream.Collectors;
 record LabHost(Map<String, String> properties) {
 
     private static final Pattern SIZE = Pattern.compile("size=(\\d+)");
+    private static final Pattern CONTAINER_START = Pattern.compile("(?m)^(?=id=.*\\Rname=)");
 
     static LabHost parse(String lines) {
         return new LabHost(lines.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first)));
+    }
+
+    /** Parses the output for any number of containers. */
+    static List<LabHost> parseAll(String lines) {
+        return CONTAINER_START
+                .splitAsStream(lines)
+                .filter(block -> !block.isBlank())
+                .map(LabHost::parse)
+                .toList();
+    }
+
+    /** Returns the container's name, without the slash that the engine puts before it. */
+    String name() {
+        return property("name").replaceFirst("^/", "");
     }
 
     String id() {

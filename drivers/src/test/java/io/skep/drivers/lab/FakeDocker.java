@@ -67,12 +67,7 @@ final class FakeDocker implements DockerCli {
             case "image" -> images.contains(args.getLast()) ? success("0123456789ab") : success("");
             case "build" -> success("" + images.add(args.get(args.indexOf("--tag") + 1)));
             case "create" -> create(args);
-            case "inspect" ->
-                containers.values().stream()
-                        .filter(each -> each.id.equals(args.getLast()) || each.name.equals(args.getLast()))
-                        .findFirst()
-                        .map(this::inspect)
-                        .orElseGet(() -> failure("No such container: " + args.getLast()));
+            case "inspect" -> inspect(args.subList(args.indexOf("--format") + 2, args.size()));
             case "cp" -> unpack(args.getLast().replace(":/", ""), command);
             case "start", "restart", "unpause" -> status(args.getLast(), statusAfterStart);
             case "stop" -> status(args.getLast(), "exited");
@@ -131,22 +126,36 @@ final class FakeDocker implements DockerCli {
         return success(created.id);
     }
 
-    private CommandResult inspect(Container container) {
-        return success(
-                "id=%s\ntopology=%s\nlineage=%s\nresource=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\nengine-suite=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
-                        .formatted(
-                                container.id,
-                                container.labels.get(Ownership.TOPOLOGY_LABEL),
-                                container.labels.get(Ownership.LINEAGE_LABEL),
-                                container.labels.get(Ownership.ADDRESS_LABEL),
-                                container.status,
-                                container.labels.get(LabCommands.HOST_KEY_LABEL),
-                                container.labels.get(LabCommands.SYSTEM_LABEL),
-                                container.labels.getOrDefault(LabCommands.WITH_ENGINE_LABEL, ""),
-                                container.labels.getOrDefault(LabCommands.ENGINE_SUITE_LABEL, ""),
-                                container.status.equals("running") && !container.network.isEmpty() ? "172.20.0.2" : "",
-                                url.startsWith("unix") ? "" : "32768",
-                                container.environment));
+    private CommandResult inspect(List<String> references) {
+        StringBuilder found = new StringBuilder();
+        StringBuilder errors = new StringBuilder();
+        for (String reference : references) {
+            containers.values().stream()
+                    .filter(each -> each.id.equals(reference) || each.name.equals(reference))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            container -> found.append(describe(container)),
+                            () -> errors.append("No such container: " + reference + "\n"));
+        }
+        return new CommandResult(errors.isEmpty() ? 0 : 1, found.toString(), errors.toString());
+    }
+
+    private String describe(Container container) {
+        return "id=%s\nname=/%s\ntopology=%s\nlineage=%s\nresource=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\nengine-suite=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s\n"
+                .formatted(
+                        container.id,
+                        container.name,
+                        container.labels.get(Ownership.TOPOLOGY_LABEL),
+                        container.labels.get(Ownership.LINEAGE_LABEL),
+                        container.labels.get(Ownership.ADDRESS_LABEL),
+                        container.status,
+                        container.labels.get(LabCommands.HOST_KEY_LABEL),
+                        container.labels.get(LabCommands.SYSTEM_LABEL),
+                        container.labels.getOrDefault(LabCommands.WITH_ENGINE_LABEL, ""),
+                        container.labels.getOrDefault(LabCommands.ENGINE_SUITE_LABEL, ""),
+                        container.status.equals("running") && !container.network.isEmpty() ? "172.20.0.2" : "",
+                        url.startsWith("unix") ? "" : "32768",
+                        container.environment);
     }
 
     private CommandResult unpack(String id, ToolCommand command) {

@@ -126,7 +126,8 @@ class LabCommandsTest {
         assertThat(LabCommands.remove("c1")).hasToString("docker rm --force --volumes c1");
         assertThat(LabCommands.tailLogs("c1")).hasToString("docker logs --tail 10 c1");
         assertThat(LabCommands.inspect("c1").toString())
-                .startsWith("docker inspect --type container --format 'id={{.Id}}\nstatus={{.State.Status}}\n")
+                .startsWith(
+                        "docker inspect --type container --format 'id={{.Id}}\nname={{.Name}}\nstatus={{.State.Status}}\n")
                 // A missing label would otherwise be printed as "<no value>".
                 .contains("\nwith-engine={{with index .Config.Labels \"io.skep.with-engine\"}}{{.}}{{end}}\n")
                 .endsWith("disk={{index .HostConfig.Tmpfs \"/var/lib/docker\"}}\n"

@@ -11,7 +11,9 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.ManagerPoll;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
@@ -103,7 +105,8 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     public void await(ApplyContext context) throws RemoteException, InterruptedException {
         Entries values = context.resolve(spec);
         ServiceSpec desired = ServiceSpec.of(values);
-        RolloutSnapshot snapshot = readSnapshot(context, desired);
+        ManagerPoll<RolloutSnapshot> poll = new ManagerPoll<>(context, manager -> readSnapshot(manager, desired));
+        RolloutSnapshot snapshot = nextInTurn(poll);
         RolloutMonitor monitor = new RolloutMonitor(
                 dockerName(), values, previouslyFailedTasks(snapshot, desired), context.now(), context::progress);
         while (true) {
@@ -130,7 +133,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 }
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
-            snapshot = readSnapshot(context, desired);
+            snapshot = nextInTurn(poll);
         }
     }
 
@@ -182,19 +185,22 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 + " with \"docker service update --force " + dockerName() + "\".");
     }
 
-    private RolloutSnapshot readSnapshot(ApplyContext context, ServiceSpec desired)
+    private static RolloutSnapshot nextInTurn(ManagerPoll<RolloutSnapshot> poll)
             throws RemoteException, InterruptedException {
-        String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
         POLLS.acquire();
         try {
-            return Managers.execute(context, manager -> {
-                SwarmService service = SwarmService.named(manager, dockerName())
-                        .orElseThrow(() -> new RemoteException(removed, /* retryable= */ false));
-                return RolloutSnapshot.of(manager, service, desired);
-            });
+            return poll.next();
         } finally {
             POLLS.release();
         }
+    }
+
+    private RolloutSnapshot readSnapshot(EngineReader manager, ServiceSpec desired)
+            throws RemoteException, InterruptedException {
+        String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
+        SwarmService service = SwarmService.named(manager, dockerName())
+                .orElseThrow(() -> new RemoteException(removed, /* retryable= */ false));
+        return RolloutSnapshot.of(manager, service, desired);
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */

@@ -314,7 +314,7 @@ final class RolloutMonitor {
             // Only the swarm's own verdict on the update is missing.
             return MIN_POLL_DELAY;
         }
-        long millis = Duration.between(lastProgress, now).toMillis() / 4;
+        long millis = Duration.between(lastProgress, now).toMillis() / 10;
         return Duration.ofMillis(Math.clamp(millis, MIN_POLL_DELAY.toMillis(), MAX_POLL_DELAY.toMillis()));
     }
 
