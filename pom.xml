@@ -45,8 +45,11 @@
     <tests.mirrors>localhost</tests.mirrors>
     <!-- How many test classes of a module run at once. Each JVM has to warm up, so only the large modules have several. -->
     <tests.forks>1</tests.forks>
-    <!-- The optimizing JIT compiler costs more than it gains, even in cli/system-tests. ./dev soak turns it on. -->
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!--
+      The optimizing JIT compiler costs more than it gains, except for cryptography: it makes key derivation three times as fast.
+      So the directives exclude all other code from it. ./dev soak lifts that limit. The JVM would also announce them on standard output.
+    -->
+    <tests.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler-directives.json"</tests.compiler>
     <tests.heap/>
     <tests.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</tests.installation>
     <build.path>target</build.path>
