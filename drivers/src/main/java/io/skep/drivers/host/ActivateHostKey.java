@@ -8,7 +8,14 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
-/** Makes a host present the key of {@link GenerateHostKey}, and stops trusting the key from its user data. */
+/**
+ * Switches a host's SSH server to the new host key that {@link GenerateHostKey} has generated. From then on, skep
+ * trusts only the new key.
+ *
+ * <p>skep gives a new machine its first host key in the machine's user data, so that it can verify the first
+ * connection. On most clouds, containers on the machine can read the user data, and with it the private key. So skep
+ * replaces the first key before it installs an engine.
+ */
 public record ActivateHostKey(Address address, String name) implements Step.Harmless {
 
     @Override

@@ -75,7 +75,11 @@ public record ChangedDriver(MachineIdentity identity) {
         }
     }
 
-    /** An interrupted change leaves the new driver's name in the state, with the settings of both. */
+    /**
+     * Returns whether the host switches between the two drivers, or an earlier apply left that switch unfinished. In
+     * the second case, the state already has the new driver's name. The switch then shows in the stored settings, which
+     * have both generic's {@code address} and provider's {@code resource}.
+     */
     private static boolean changesDriver(RefreshTarget target) {
         if (target.stored().isEmpty() || target.desired().isEmpty()) {
             return false;
@@ -90,7 +94,10 @@ public record ChangedDriver(MachineIdentity identity) {
                 && (interrupted || !stored.driver().equals(desired.driver()));
     }
 
-    /** Returns the differences, none of which replaces or restarts a recognized machine. */
+    /**
+     * Returns the differences to plan. If the host keeps its machine, they become updates in place that do not restart
+     * it.
+     */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
         return keepsMachine(observed)
                 ? differences.stream()

@@ -35,7 +35,7 @@ public final class CloudIds {
     /** Returns the IDs that are certain after a change, given the spec and the outputs that the host has had so far. */
     static Entries planned(Change change, Observed observed, Entries storedSpec, Entries outputs) {
         return switch (change) {
-            // Other rules may mean another firewall.
+            // A host whose firewall rules change may get another firewall, so that ID is known only after apply.
             case Change.Update update ->
                 update.differences().stream()
                                 .anyMatch(difference ->
@@ -51,6 +51,10 @@ public final class CloudIds {
         };
     }
 
+    /**
+     * Returns the IDs that a new machine is certain to have. Either its settings spell an ID out, or the settings that
+     * determine the ID are those of the previous machine, whose ID then still holds.
+     */
     private static Entries ofNewMachine(Change change, Entries spec, Entries storedSpec, Entries outputs) {
         HostSpec after = HostSpec.of(change.address(), spec);
         HostSpec.Stored before = HostSpec.Stored.of(storedSpec);

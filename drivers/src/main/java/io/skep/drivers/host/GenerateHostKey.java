@@ -8,8 +8,11 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Generates a host key on a host whose first key is exposed. This is a step of its own, so that the journal holds the
- * new key before {@link ActivateHostKey} makes the host present it.
+ * Generates a new SSH host key on a host, to replace the first key. The first key came in the machine's user data,
+ * which containers may be able to read.
+ *
+ * <p>{@link ActivateHostKey} then switches the SSH server to the new key. That is a separate step, so that the journal
+ * already has the new public key if skep is killed during the switch.
  */
 public record GenerateHostKey(Address address, String name) implements Step.Harmless {
 

@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far the replacement of an {@linkplain io.skep.drivers.Driver#exposesHostKey exposed host key} has come. The
- * driver knows only the first key, so the stage and the trusted keys are outputs in the state.
+ * Which SSH host key skep trusts for a host. A machine's first key may be
+ * {@linkplain io.skep.drivers.Driver#exposesHostKey readable by its containers}, in which case skep replaces it. The
+ * stage then goes from {@link #FIRST} through {@link #GENERATED} to {@link #REPLACED}.
+ *
+ * <p>The driver knows only the first key, so the stage and the trusted keys are outputs in the state.
  */
 enum HostKeyStage {
     /** The first key is trusted. This adds no output, so that saved plans of earlier releases do not become stale. */
@@ -22,7 +25,7 @@ enum HostKeyStage {
      * are trusted.
      */
     UNVERIFIED("unverified"),
-    /** The new key exists, and the host presents either key. */
+    /** The new key exists, but the SSH server may not have switched to it yet. Both keys are trusted. */
     GENERATED("generated"),
     /** Only the new key is trusted. */
     REPLACED("replaced"),

@@ -66,8 +66,9 @@ record HostRefresher(MachineIdentity identity) {
     }
 
     /**
-     * Returns whether a provider's new machine has yet to answer. Such a host counts as absent, because nothing on it can be read,
-     * and what the state says of its engine and its node is about its predecessor.
+     * Returns whether a provider has created a new machine for the host, and skep cannot connect to it yet. Such a host
+     * counts as absent. Nothing on it can be read, and any engine and node in the state are those of the previous
+     * machine.
      */
     private static boolean awaitsFirstContact(ReadContext context, RefreshTarget host, Entries outputs)
             throws InterruptedException {

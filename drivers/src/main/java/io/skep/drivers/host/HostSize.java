@@ -43,7 +43,7 @@ final class HostSize {
         try {
             return driver.chooseSize(site, previous);
         } catch (RemoteException | UserError e) {
-            // Planning must work without credentials. The account check meets the same failure, and reports it.
+            // Planning must work without credentials. AccountCheck queries the same cloud, and reports the failure.
             return previous.orElseGet(driver::usualSize);
         }
     }

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What the data directory knows about replaced host keys. A cloud knows only a host's first key, so these files stand
- * in for a state that was lost or rolled back.
+ * Keeps a copy of each replaced or accepted SSH host key, as a public key file in the data directory. A cloud knows
+ * only a host's first key. Without these files, skep could not verify a host after the state was lost or rolled back.
  *
  * @param directory the topology's directory
  */
@@ -76,7 +76,9 @@ record LocalHostKeys(Path directory, Path dataDirectory) {
             if (saved.isPresent()) {
                 return HostKeyStage.replaced(outputs, saved.get());
             }
-            // A directory that created hosts would have the record if their keys had been replaced.
+            // No key is saved here. If this data directory has generated SSH keys, the hosts were created from it, so a
+            // replaced host key would have been saved. Any other directory, such as that of a fresh clone, proves
+            // nothing.
             boolean mayBeReplaced = !inState && !Files.isDirectory(dataDirectory.resolve(GeneratedKeys.SSH));
             if (HostKeyStage.of(outputs) == HostKeyStage.FIRST && (mayBeReplaced || isVerifiedByUser(outputs))) {
                 return HostKeyStage.unverified(
@@ -104,7 +106,10 @@ record LocalHostKeys(Path directory, Path dataDirectory) {
                 .isPresent();
     }
 
-    /** The driver's ID tells a host from an earlier one with the same name. */
+    /**
+     * Returns a key file's first line: the driver's ID of the machine. It keeps skep from trusting the key of an
+     * earlier machine with the same name.
+     */
     private static String prefix(Entries outputs) {
         return HostOutputs.of(outputs).id().orElseThrow() + "\n";
     }

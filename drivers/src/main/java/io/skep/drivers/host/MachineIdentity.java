@@ -5,7 +5,10 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 
-/** Recognizes the machine of a host at any address. Another module knows what identifies it. */
+/**
+ * Recognizes the machine of a host at any address. A machine is identified by its swarm node, which this module cannot
+ * read, so the {@code cli} module supplies the implementation.
+ */
 @FunctionalInterface
 public interface MachineIdentity {
 

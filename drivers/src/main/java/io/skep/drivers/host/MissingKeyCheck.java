@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a plan if the SSH key of an existing host is not on this machine. Otherwise the driver would generate another key and could install it
- * in place of the team's.
+ * Refuses a plan if the SSH key of an existing host is missing on the machine that runs skep. Otherwise the driver
+ * would generate a new key, and could install it in place of the key with which the rest of the team logs in.
  *
  * @param hasAgent whether the environment names an SSH agent, which may hold a key that has no file
  */

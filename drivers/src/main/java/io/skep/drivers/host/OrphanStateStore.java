@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * An in-memory store for a lost state, reconstructed from the tags on its hosts. Changes are never persisted: if the
- * run is killed, the remaining hosts show what is left to do.
+ * An in-memory store for a lost state, reconstructed from the tags on that state's hosts. Changes are never persisted.
+ * If the run is killed, the next run reconstructs the state from the hosts that remain.
  */
 public record OrphanStateStore(State state) implements StateStore {
 

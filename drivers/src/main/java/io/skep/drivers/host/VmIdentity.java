@@ -133,7 +133,8 @@ record VmIdentity(Address resource, String id, List<String> resourceIds) {
 
     private static List<String> storedResourceIds(Entries outputs) {
         HostOutputs host = HostOutputs.of(outputs);
-        // The ID of a generic host is its address. It is still there if the change of driver was interrupted.
+        // A generic host has its address as its ID. After an interrupted switch from the generic driver, the state
+        // still has that ID, which names no resource.
         if (host.id().equals(host.address())) {
             return List.of();
         }

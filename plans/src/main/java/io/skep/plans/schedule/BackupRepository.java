@@ -19,9 +19,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The restic repository of a volume, as one host sees it. Reading takes no lock, so a stale one is no obstacle.
+ * The restic repository of a volume, as one host sees it. Reading takes no restic lock, so it works even if a killed
+ * backup has left a lock behind.
  *
- * @param spec has its secrets
+ * @param spec the volume's backup settings, with the real values of their secrets
  */
 public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
 
@@ -36,7 +37,7 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
         return new BackupRepository(spec, context.ownership(), host);
     }
 
-    /** Returns whether this is a command of this class. */
+    /** Returns whether this class built the given command. */
     public static boolean matches(Command command) {
         return command.line().contains("' " + MARKER + " ");
     }
@@ -105,7 +106,10 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
         return Optional.of(listing);
     }
 
-    /** Standard error may also have what sudo or the login shell printed. */
+    /**
+     * Returns restic's first complaint about a snapshot that it cannot read, or an empty string. The script marks those
+     * lines, because standard error may also have what sudo or the login shell printed.
+     */
     private static String unreadable(CommandResult result) {
         return Scripts.answers(result.stderr().lines())
                 .getOrDefault("unreadable", List.of(""))

@@ -16,12 +16,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A schedule in the syntax of crontab(5), in a time zone. It has at least one time.
+ * A schedule in the syntax of crontab(5), in a time zone. {@link #parse} refuses a schedule that would never run.
  *
- * <p>A schedule that names some hours follows the wall clock: a time that daylight saving skips falls on the moment of the
- * change, and a time that it repeats counts only the first time. A schedule for every hour keeps its pace.
+ * <p>Daylight saving skips an hour of the wall clock in spring, and repeats one in autumn:
  *
- * @param weekdays from 0 for Sunday
+ * <ul>
+ * <li>A schedule for only some hours runs a skipped time at the moment when the clocks change. It runs a repeated time
+ *     only once, at the first occurrence.
+ * <li>A schedule for all 24 hours leaves out the skipped hour, and runs in both of the repeated hours. So its runs stay
+ *     evenly spaced.
+ * </ul>
+ *
+ * @param weekdays the days of the week, from 0 for Sunday
  * @param eitherDay whether a date needs to match only one of {@code days} and {@code weekdays}
  */
 public record Cron(
@@ -146,9 +152,10 @@ public record Cron(
         return hours.size() < 24;
     }
 
-    /** Returns the first time after the given one. */
+    /** Returns the first scheduled time after the given instant. */
     public Instant next(Instant after) {
-        // Of four dates, two may be over, and one may have lost its only time to daylight saving.
+        // Four matching dates are enough. The search starts a day early, so the first two may have no time left.
+        // Daylight saving may skip the only time of the third.
         return datesFrom(LocalDate.ofInstant(after, zone).minusDays(1))
                 .limit(4)
                 .flatMap(date ->

@@ -49,7 +49,7 @@ public record Retention(SortedMap<String, Long> keep) {
         };
     }
 
-    /** Returns whether this may remove a snapshot that another retention keeps. */
+    /** Returns whether this retention may remove a snapshot that the other one keeps. */
     public boolean keepsLessThan(Retention other) {
         return !keep.isEmpty()
                 && (other.keep.isEmpty()
@@ -58,10 +58,12 @@ public record Retention(SortedMap<String, Long> keep) {
     }
 
     /**
-     * Returns the snapshots that a scheduled backup at the time {@code next} may remove. Newer versions of restic also keep the oldest one
-     * while a period has a count to spare.
+     * Returns the snapshots that a scheduled backup at the time {@code next} may remove.
      *
-     * @param series the snapshots of one series, oldest first
+     * <p>restic may remove fewer. Its newer versions also keep the oldest snapshot while a count is not used up, as
+     * with {@code daily = 7} and snapshots of only three days.
+     *
+     * @param series the snapshots of one {@linkplain Snapshot series}, oldest first
      */
     public List<Snapshot> removedAt(Instant next, List<Snapshot> series) {
         if (keep.isEmpty() || series.isEmpty()) {

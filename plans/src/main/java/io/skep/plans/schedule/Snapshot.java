@@ -12,30 +12,49 @@ import java.util.Optional;
 /**
  * One backup of a volume.
  *
- * @param series tells this volume's snapshots from those of an earlier volume of its name; empty if skep 0.3.0 created the volume
+ * <p>Several volumes can have the same name over time, so each snapshot has a number, its <em>series</em>. A new volume
+ * starts at a multiple of 1000, such as 2000. Each restore starts a new series, 2001 and then 2002. The series of one
+ * volume and of its restores form a <em>family</em>.
+ *
+ * <p>skep decides by the family whether a snapshot is a volume's own, because the series in the state can be out of
+ * date. For example, skep is killed after a restore, before it has stored the new series. The host then backs up with
+ * series 2001, while the state still has 2000.
+ *
+ * @param series the series as text; empty if skep 0.3.0 created the volume
  * @param atRest whether the backup's command was skipped, because nothing used the volume
- * @param manual whether skep started it outside the schedule, by {@code skep volume backup} or before removing the volume
- * @param offset that of the host's time zone, in which restic counts days and weeks
+ * @param manual whether skep started the backup outside the schedule, by {@code skep volume backup} or before removing
+ *     the volume
+ * @param offset the offset of the host's time zone, in which restic counts days and weeks
  */
 public record Snapshot(
         String id, Instant time, Quality quality, String series, boolean atRest, boolean manual, ZoneOffset offset) {
 
     public static final String LATEST = "latest";
 
-    /**
-     * The size of a <em>family</em> of series. A new volume starts at a multiple of this number, such as series 2000.
-     * Each restore counts up, to 2001 and 2002. So a snapshot is recognized as this volume's even if the state never
-     * learned its series.
-     */
-    private static final long FAMILY = 1000;
+    /** How many series a family has room for. */
+    private static final long FAMILY_SIZE = 1000;
 
-    /** What the snapshot's tag says about it. Each can become the next. */
+    /**
+     * Whether a snapshot can be trusted. The scripts on the volume's host record that in a restic tag.
+     *
+     * <p>A snapshot of a volume without files is {@code EMPTY}, and stays so. Any other snapshot starts as
+     * {@code INCOMPLETE}, and becomes {@code GOOD} when its backup has succeeded.
+     *
+     * <p>A <em>drill</em> tests a snapshot, by restoring it into a scratch volume and running the user's check on it. A
+     * failed drill can change {@code GOOD} to {@code FAILED_DRILL}. If the snapshot passes a later drill, it is
+     * {@code GOOD} again.
+     *
+     * <p>{@link SnapshotListing#parse} relies on the order of the constants.
+     */
     public enum Quality {
         EMPTY("empty", "has no files"),
         INCOMPLETE("incomplete", "is incomplete"),
         GOOD("good", ""),
         FAILED_DRILL("failed-drill", "failed its drill"),
-        /** No tag says this: the snapshot is good, but of a later family than the volume's own. */
+        /**
+         * The snapshot is tagged as good, but belongs to a later family than the volume. No tag has this quality: only
+         * {@link Snapshot#forSeries} assigns it.
+         */
         OTHER_VOLUME("other-volume", "is of another volume of this name, as in a second cluster");
 
         private final String word;
@@ -65,7 +84,7 @@ public record Snapshot(
         return quality == Quality.GOOD;
     }
 
-    /** Returns the series as a number, which is higher for a later volume. */
+    /** Returns the series as a number, or 0 if there is none. A later volume or restore has a higher number. */
     public long rank() {
         return series.isEmpty() ? 0 : Long.parseLong(series);
     }
@@ -74,30 +93,44 @@ public record Snapshot(
         return new Snapshot(id, time.truncatedTo(ChronoUnit.SECONDS), quality, series, atRest, manual, offset);
     }
 
-    /** Returns what the series of a volume and of its restores have in common. */
+    /** Returns the number of the family, such as 2 for the series 2000 and 2001. */
     long family() {
-        return rank() / FAMILY;
+        return rank() / FAMILY_SIZE;
     }
 
-    /** Returns this snapshot as it counts for a volume of the given series. */
-    public Snapshot forSeries(long own) {
-        return isGood() && rank() / FAMILY > own / FAMILY
+    /**
+     * Returns this snapshot as a volume of the given series must treat it. A good snapshot of a later family becomes
+     * {@link Quality#OTHER_VOLUME}, so that a restore does not choose it by default.
+     */
+    public Snapshot forSeries(long volumeSeries) {
+        return isGood() && rank() / FAMILY_SIZE > volumeSeries / FAMILY_SIZE
                 ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest, manual, offset)
                 : this;
     }
 
-    /** Returns the series of a new volume that has this generation, and comes after the volumes of these snapshots. */
+    /**
+     * Returns the series of a new volume, which starts a new family.
+     *
+     * @param generation the lowest family number to use. Callers pass the number that marks the volume's first copy on
+     *     its host. That number is at least the current time in seconds, so a later volume gets a higher family.
+     * @param earlier the snapshots of earlier volumes of this name. The new family is higher than all of theirs.
+     */
     public static long firstSeries(long generation, List<Snapshot> earlier) {
-        return FAMILY
-                * earlier.stream().mapToLong(each -> each.rank() / FAMILY + 1).reduce(generation, Math::max);
+        return FAMILY_SIZE
+                * earlier.stream()
+                        .mapToLong(each -> each.rank() / FAMILY_SIZE + 1)
+                        .reduce(generation, Math::max);
     }
 
-    /** Returns the series that a volume of the given one gets from a restore. */
-    public static long nextSeries(long own, List<Snapshot> snapshots) {
+    /**
+     * Returns the series that a volume gets from a restore: the next one in its family that is above both its current
+     * series and those of the snapshots.
+     */
+    public static long nextSeries(long volumeSeries, List<Snapshot> snapshots) {
         return snapshots.stream()
                         .mapToLong(Snapshot::rank)
-                        .filter(rank -> rank / FAMILY == own / FAMILY)
-                        .reduce(own, Math::max)
+                        .filter(rank -> rank / FAMILY_SIZE == volumeSeries / FAMILY_SIZE)
+                        .reduce(volumeSeries, Math::max)
                 + 1;
     }
 
@@ -107,8 +140,14 @@ public record Snapshot(
     }
 
     /**
-     * Returns the snapshot that a restore takes by default, from a list with the oldest first. The latest series counts, because the
-     * host of an earlier one may have been given up and still be running.
+     * Returns the snapshot that a restore takes by default: the newest good one of the highest series that has a good
+     * one.
+     *
+     * <p>The time alone would not do. Suppose that a host is given up as lost, and its volume is restored on another
+     * host, which starts a higher series. The old host may still be running, and go on backing up its stale data. Those
+     * snapshots can be the newest, but they keep the lower series.
+     *
+     * @param snapshots the volume's snapshots, oldest first
      */
     public static Optional<Snapshot> newestGood(List<Snapshot> snapshots) {
         return snapshots.reversed().stream().filter(Snapshot::isGood).max(Comparator.comparingLong(Snapshot::rank));
@@ -123,7 +162,11 @@ public record Snapshot(
                         .findFirst();
     }
 
-    /** Returns sentences, each after a space, that name the newest snapshot if a restore does not take it, and the last one that failed a drill. */
+    /**
+     * Returns up to two sentences to append to a message, each with a leading space. The first says why a restore does
+     * not take the newest snapshot. The second names the last snapshot that failed a drill, if that is an older one of
+     * the same series.
+     */
     public static String describePassedOver(List<Snapshot> snapshots) {
         if (snapshots.isEmpty()) {
             return "";

@@ -70,8 +70,8 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
     /** Reads the output of {@code restic snapshots --json}. */
     static SnapshotListing parse(JsonNode listed, Ownership owner, String volume) {
         // restic changes a tag by copying the snapshot. Append-only storage keeps the original too, so one backup can
-        // be listed several times, with different qualities. A quality only advances in the order of the Quality enum,
-        // such as from GOOD to FAILED_DRILL, so the copy with the highest constant is the current one.
+        // be listed several times, with different qualities. The copy whose quality comes last in the Quality enum
+        // counts, so GOOD wins over INCOMPLETE. FAILED_DRILL wins over GOOD, even if a later drill has passed.
         Map<String, Entry> byOriginal = new LinkedHashMap<>();
         for (JsonNode json : listed) {
             byOriginal.merge(

@@ -1,4 +1,4 @@
-/** Schedules in cron syntax, with their time zones. */
+/** Cron schedules, and what runs on them: the backups of volumes with their snapshots, and scheduled jobs. */
 @NullMarked
 package io.skep.plans.schedule;
 

@@ -15,7 +15,18 @@ import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The spec of the CA resource, and the attribute names that it shares with client and engine specs. */
+/**
+ * The spec of the CA resource, and the attribute names that it shares with client and engine specs.
+ *
+ * <p>{@code rotation} and {@code servers} are triggers. Their text has no meaning: the user changes it to request new
+ * keys and certificates.
+ *
+ * @param valid how long a newly generated CA is valid
+ * @param overlap how long the previous CA stays trusted after a rotation
+ * @param ca the CA that the user supplies; empty if skep generates the CA
+ * @param rotation the value of {@code rotate.ca}. Changing it replaces the CA.
+ * @param servers the value of {@code rotate.servers}. Changing it replaces every engine's key and certificate.
+ */
 record AuthoritySpec(
         @Default("ec") MaybeKnown<KeyType> keyType,
         @Default("87600h") MaybeKnown<Duration> valid,
@@ -29,7 +40,23 @@ record AuthoritySpec(
     static final String OVERLAP = "overlap";
     static final String CA = "ca";
     static final String KEY = "key";
+
+    /**
+     * The attribute that triggers the replacement of a resource's own key and certificate. It holds {@code rotate.ca}
+     * for the CA, {@code rotate.clients} for a client, and {@code rotate.servers} for an engine.
+     */
     static final String ROTATION = "rotation";
+
+    /**
+     * The name of two different attributes.
+     *
+     * <ul>
+     * <li>At the top level of a spec, it holds the certificate's <em>status</em>. The desired value is always
+     *     {@link CertificateCheck#VALID}, so any other observed status, such as an expiry, makes the plan update the
+     *     resource.
+     * <li>Inside the {@code ca} block, it holds the certificate itself, in PEM.
+     * </ul>
+     */
     static final String CERTIFICATE = "certificate";
 
     /** The attribute that holds the value of {@code rotate.servers}. Engines read it from the CA's spec. */
@@ -59,7 +86,15 @@ record AuthoritySpec(
 
     private static final SpecReader<AuthoritySpec> READER = SpecReader.of(AuthoritySpec.class, SCHEMA);
 
-    /** A CA that the user supplies, in PEM. {@code rawKey} is still marked sensitive. */
+    /**
+     * A CA that the user supplies. {@code key} and {@code rawKey} read the same attribute, {@code ca.key}, in two
+     * forms.
+     *
+     * @param certificate the CA's certificate in PEM
+     * @param key the private key as plain PEM text, which the apply parses
+     * @param rawKey the private key as a value that is still marked sensitive. A refresh reports this form among the
+     *     observed values, so that plans do not reveal the key.
+     */
     record CustomCa(
             MaybeKnown<String> certificate,
             MaybeKnown<String> key,

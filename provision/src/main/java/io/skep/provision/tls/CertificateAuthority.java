@@ -50,7 +50,7 @@ public record CertificateAuthority(
     static final String ROTATED = "rotated";
     static final String AFTER = "after";
 
-    /** The outputs of the CA. A client's have only the certificate. */
+    /** The outputs of the CA. This record also reads a client's outputs, which have only {@code certificate}. */
     record Outputs(Optional<String> certificate, Optional<String> bundle, String since, String rotated, String after) {
         private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
 

@@ -27,7 +27,7 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
      */
     static final String VALID = "valid";
 
-    /** Starts the status of a certificate that is missing names, which follow. */
+    /** The prefix of the status of a certificate that is missing names, as in {@code without example.org}. */
     static final String WITHOUT_NAMES = "without ";
 
     private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";

@@ -6,7 +6,12 @@ import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 
-/** What a client's spec, or the {@code tls} block of an engine, asks of its certificate. */
+/**
+ * What a client's spec, or the {@code tls} block of an engine, asks of its certificate.
+ *
+ * @param valid how long a new certificate is valid
+ * @param peer whether an engine's certificate also allows client authentication to other engines
+ */
 record CertificateSpec(
         @Default("ec") MaybeKnown<KeyType> keyType,
         @Default("8760h") MaybeKnown<Duration> valid,

@@ -97,7 +97,9 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
     }
 
     /**
-     * Returns the observed values: the certificate's status, plus the other attributes as they were last configured.
+     * Returns the observed values. Only the certificate's status is really observed. The validity and the key type are
+     * copied from the configuration. The rotation trigger comes from the state, so that a new {@code rotate.clients}
+     * shows as a difference.
      */
     private static Entries observedValues(RefreshTarget target, String status) {
         Entries configured = target.desired().orElse(target.spec());

@@ -23,14 +23,15 @@ public final class EnginesBeforeClients implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
-        List<Node> engines = graph.steps().stream()
-                .filter(node -> node.step().address().is(Kinds.ENGINE))
-                .filter(node -> planContext.change(node.step().address()) instanceof Change.Update)
+        List<Node> engineSteps = graph.steps().stream()
+                .filter(graphNode -> graphNode.step().address().is(Kinds.ENGINE))
+                .filter(graphNode -> planContext.change(graphNode.step().address()) instanceof Change.Update)
                 .toList();
-        for (Node node : graph.steps()) {
-            Address client = node.step().address();
-            if (node.step() instanceof IssueClientCertificate && planContext.change(client) instanceof Change.Update) {
-                engines.forEach(engine -> graph.prefer(node, engine));
+        for (Node graphNode : graph.steps()) {
+            Address client = graphNode.step().address();
+            if (graphNode.step() instanceof IssueClientCertificate
+                    && planContext.change(client) instanceof Change.Update) {
+                engineSteps.forEach(engineStep -> graph.prefer(graphNode, engineStep));
             }
         }
         return List.of();

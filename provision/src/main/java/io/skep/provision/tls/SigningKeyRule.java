@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Rejects a plan that must sign certificates if the CA's private key is not on this machine, before anything is
- * changed.
+ * Rejects a plan that must sign certificates while the CA's private key is not on this machine. Without this rule, the
+ * apply would fail only at the step that signs, after it had made other changes.
  */
 public final class SigningKeyRule implements OrderRule {
 

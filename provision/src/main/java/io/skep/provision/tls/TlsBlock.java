@@ -188,7 +188,10 @@ public final class TlsBlock implements BlockType {
                         .with(AuthoritySpec.VALID, block.valid());
     }
 
-    /** An unknown text goes into the spec as it is, for the planner or apply to resolve. */
+    /**
+     * Converts an attribute back to a value for a spec. An unknown attribute stays unknown, so that the planner or the
+     * apply can resolve it later.
+     */
     private static Value text(MaybeKnown<String> text) {
         return switch (text) {
             case MaybeKnown.Known<String>(String value) -> Values.text(value);

@@ -22,6 +22,7 @@ public record TopologyKeyUsage(Path dataDirectory) implements KeyUsage {
     public boolean isInUse(State state, String file) {
         String[] parts = file.split("/", -1);
         if (parts[0].equals(GeneratedKeys.TLS)) {
+            // A file directly in tls/ belongs to the CA. A file in tls/NAME/ belongs to the client NAME.
             Address owner = parts.length == 2 ? CertificateAuthority.ADDRESS : Address.of(ClientType.KIND, parts[1]);
             return state.resource(owner).isPresent();
         }

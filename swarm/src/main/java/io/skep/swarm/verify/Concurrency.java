@@ -8,8 +8,8 @@ import java.util.List;
  * Finds the largest number of {@link Span}s that can be under way at once.
  *
  * <p>For example, c follows both a and b, and a and b are not ordered. The spans can be divided into the sequences (a,
- * c) and (b), and no fewer. So at most two are under way at once. By Dilworth's theorem, those two numbers are always
- * equal.
+ * c) and (b), and no fewer. So at most two are under way at once. By Dilworth's theorem, the smallest number of
+ * sequences always equals the largest number of spans that can be under way at once.
  *
  * <p>To find the fewest sequences, each span starts as a sequence of its own. Every span that can be appended to a
  * predecessor with no successor yet saves one sequence. That is a maximum bipartite matching, found with augmenting

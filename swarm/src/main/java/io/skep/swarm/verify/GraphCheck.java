@@ -102,7 +102,7 @@ public final class GraphCheck implements OrderRule {
      * something. A loss is exempt if one of those steps waits for it, as when a new host needs the old one's name.
      */
     private static Optional<String> earlyLoss(StepGraph graph, PlanContext context) {
-        Predicate<Node> builds = node -> context.change(node.step().address()).builds();
+        Predicate<Node> builds = step -> context.change(step.step().address()).builds();
         List<Node> building = graph.steps().stream().filter(builds).toList();
         if (building.isEmpty()) {
             return Optional.empty();
@@ -122,7 +122,7 @@ public final class GraphCheck implements OrderRule {
         return Optional.empty();
     }
 
-    private static String quote(Node node) {
-        return "\"" + node.step().title() + "\"";
+    private static String quote(Node step) {
+        return "\"" + step.step().title() + "\"";
     }
 }

@@ -45,7 +45,7 @@ final class QuorumCheck {
         }
     }
 
-    /** Returns what breaks the guarantee, as a sentence. */
+    /** Returns a sentence that says how the plan could cost the quorum, or empty if it cannot. */
     Optional<String> findViolation(List<Span> outages) {
         List<Span> changes = new ArrayList<>(membershipChanges());
         outages.stream().filter(this::restartsManager).forEach(changes::add);
@@ -74,6 +74,7 @@ final class QuorumCheck {
         return changes.stream().filter(change::follows).count();
     }
 
+    /** Returns whether the plan starts or unlocks a manager that is down, and keeps that manager in the swarm. */
     private boolean isBroughtBack(Address node) {
         PlanEffects effects = context.effects();
         return !effects.has(node, Effect.EndsMembership.class)
@@ -128,7 +129,8 @@ final class QuorumCheck {
                 return Optional.of("The other managers would have no quorum while " + node.label() + " restarts.");
             }
         }
-        // Without a quorum at the end, no order is better: the plan dissolves the swarm, or the demotion will refuse.
+        // A demotion is too early only if the plan ends with a quorum. Otherwise no order of the steps would keep the
+        // quorum: either the plan dissolves the swarm, or the demotion's step will refuse to run.
         return hasQuorum(reachable.size()) ? earlyDemotion : Optional.empty();
     }
 

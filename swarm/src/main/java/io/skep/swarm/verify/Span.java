@@ -12,9 +12,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The steps during which one node is down or changes its role, as {@link GraphCheck} finds them in a finished graph.
+ * The steps during which one swarm node is down or changes its role, as {@link GraphCheck} finds them in a finished
+ * graph.
  *
+ * <p>The type {@link Node} has nothing to do with the swarm: it is a step in the plan's graph. A swarm node is
+ * identified by an {@link Address}.
+ *
+ * @param node the address of the swarm node
  * @param cause the effect that begins the span, such as a drain or a demotion
+ * @param start the span's first step
+ * @param end the span's last step
  * @param beforeStart tests whether {@code start} waits for a given step
  */
 record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> beforeStart) {
@@ -23,14 +30,16 @@ record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> be
         return new Span(node, cause, start, end, graph.awaitedBy(List.of(start)));
     }
 
-    /** Returns whether this starts only after another has ended, however the executor interleaves the steps. */
+    /**
+     * Returns whether this span starts only after the other one has ended, however the executor interleaves the steps.
+     */
     boolean follows(Span other) {
         return beforeStart.test(other.end);
     }
 
     /**
-     * Returns the spans in which a node goes down and comes back. A drain's span lasts until the node has returned, and
-     * includes the restarts in between. A restart without a drain is a span of one step.
+     * Returns the spans in which a swarm node goes down and comes back. A drain's span lasts until the swarm node has
+     * returned, and includes the restarts in between. A restart without a drain is a span of one step.
      */
     static List<Span> outages(StepGraph graph) {
         List<Span> outages = new ArrayList<>();
@@ -58,6 +67,10 @@ record Span(Address node, Effect cause, Node start, Node end, Predicate<Node> be
         return outages;
     }
 
+    /**
+     * Returns the last step that reactivates the swarm node or joins it to the swarm. If there is none, returns its
+     * last step.
+     */
     private static Node returnOf(StepGraph graph, Address node) {
         List<Node> steps = graph.steps(node);
         return steps.reversed().stream()

@@ -1,4 +1,4 @@
-/** Checks a plan's finished graph against the guarantees. It knows the steps' effects and their edges, but no ordering rule. */
+/** Checks a plan's finished graph against the guarantees. The checks use only the steps' effects and edges, and no ordering rule. */
 @NullMarked
 package io.skep.swarm.verify;
 

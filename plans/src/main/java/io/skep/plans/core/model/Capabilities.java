@@ -34,7 +34,10 @@ public final class Capabilities {
         PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
                 throws InterruptedException;
 
-        /** Returns whether a resource that exists has anything to pin that its lifecycle does not ignore. */
+        /**
+         * Returns whether to call {@link #pin} for a resource that exists. That is needless if its
+         * {@code ignore_changes} lists everything that would be pinned.
+         */
         default boolean needsPinning(Lifecycle lifecycle) {
             return true;
         }
@@ -170,26 +173,46 @@ public final class Capabilities {
             return List.of();
         }
 
-        /** Returns whether an update leaves out an ignored path of the spec, instead of sending its value again. */
+        /**
+         * Returns whether the type's update steps omit an attribute that {@code ignore_changes} lists, instead of
+         * sending a value for it.
+         *
+         * <p>This matters for secrets. The state has only a secret's expression, so an update that must send an ignored
+         * secret sends the expression's current value, and the plan shows that. If this returns true, the object keeps
+         * its secret, and the plan shows nothing.
+         *
+         * <p>Unlike {@link #keptBySteps}, this does not change the planned spec: the planner still replaces the ignored
+         * attribute's configured value.
+         *
+         * @param path the ignored attribute, as in {@link Lifecycle#ignoredPaths}
+         */
         default boolean leavesIgnored(List<String> path, Entries spec) {
             return false;
         }
 
         /**
-         * Returns whether a replacement only adds a new version and loses nothing. If so, the planner replaces the
-         * resource without complaint when a value that would force a replacement is unknown, and so may turn out
-         * unchanged.
+         * Returns whether a replacement only adds a new version and loses nothing, as for a secret or an image.
+         *
+         * <p>Sometimes a replacement is planned only because a value is unknown until apply, and that value may turn
+         * out unchanged. The planner normally warns of such a replacement, or refuses it. For a versioned kind it does
+         * neither, because a needless replacement does no harm.
          */
         default boolean isVersioned() {
             return false;
         }
 
-        /** Returns what an update does that its differences do not show, as clauses for the plan. They must hold no values. */
+        /**
+         * Returns what an update does that its differences do not show, as clauses for the plan. The clauses must not
+         * quote the values of attributes.
+         */
         default List<String> notes(Change.Update update) {
             return List.of();
         }
 
-        /** Returns whether an object that exists but is not in the state is planned as an update, which shows its differences. */
+        /**
+         * Returns whether the planner treats an object that exists, but is not in the state, as an update instead of a
+         * create. The plan then shows how the object differs from its spec.
+         */
         default boolean updatesExisting() {
             return false;
         }
@@ -274,8 +297,11 @@ public final class Capabilities {
         }
 
         /**
-         * Returns whether creating or updating the resource is ordered with this change to a dependency. If not, an {@link
-         * OrderRule} decides the order.
+         * Returns whether the resource's create or update waits until this dependency has been created or updated.
+         *
+         * <p>If so, the planner also protects a dependency that goes away: a dependency that the resource drops, or the
+         * old instance of a create-before-destroy replacement, is destroyed only after the resource's update. If not,
+         * the planner adds neither edge, and an {@link OrderRule} may decide the order.
          */
         default boolean waitsFor(Change dependencyChange) {
             return true;

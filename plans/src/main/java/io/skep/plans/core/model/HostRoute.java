@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * The SSH route to the machine that a host has now, regardless of what the plan will change.
  *
- * @param hops the outputs of the host, and then of each jump host, from the nearest to the first. Empty if there is no machine.
+ * @param hops the route backward: the outputs of the host, then those of its jump host, and so on up to the jump host
+ *     that skep connects to first. Empty if there is no machine.
  */
 public record HostRoute(List<Entries> hops) {
 

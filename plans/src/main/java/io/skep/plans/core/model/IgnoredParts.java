@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * same refresh.
  *
  * @param fields the ignored fields, such as {@code mode} or {@code values.KEY}, of each such resource that the topology declares
- * @param removed those in the state that the topology no longer declares, or all of them in a destroy
+ * @param removed the resources of such types that are in the state but no longer in the topology; in a destroy, all
+ *     resources of such types
  */
 public record IgnoredParts(SortedMap<Address, List<String>> fields, SortedSet<Address> removed) {
 
@@ -50,7 +51,10 @@ public record IgnoredParts(SortedMap<Address, List<String>> fields, SortedSet<Ad
                                         removed.stream().map(Address::toString).toList()));
     }
 
-    /** Reads a plan's forecasts. Those of release 0.3.0 give {@link #UNKNOWN}, which reads as that release did. */
+    /**
+     * Reads what {@link #toStored} has put among a plan's forecasts. A plan of release 0.3.0 has no such entries, and
+     * gives {@link #UNKNOWN}. The refresh then reads the resources as that release did.
+     */
     public static IgnoredParts fromStored(Entries forecasts) {
         TreeMap<Address, List<String>> fields = new TreeMap<>();
         Values.entriesOf(forecasts, FIELDS)

@@ -29,7 +29,8 @@ public record RefreshTarget(
     }
 
     /**
-     * The other targets of a refresh, which it leaves in its cache so that a type can read many in one request.
+     * Gives access to the other targets of a refresh. The refresh puts this object in its cache, so that a resource
+     * type can read many resources in one request.
      *
      * @param dependencies the configured and stored dependencies of each resource that the refresh reads
      */

@@ -23,7 +23,8 @@ public interface ResourceType {
      * Where a plan lists the changes of a kind. Kinds with the same rank and title share a section.
      *
      * @param rank orders the sections, with dependencies before their dependents
-     * @param plural names the resources where identical changes on many hosts are shown once; empty if each is shown
+     * @param plural the word for several resources of the kind, such as {@code hosts}. A plan uses it when it shows
+     *     identical changes on many hosts only once. Empty if the plan shows each change separately.
      */
     record Heading(int rank, String title, String plural) {
         public static final Heading OTHERS = new Heading(1000, "Others");

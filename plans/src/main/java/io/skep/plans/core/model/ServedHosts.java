@@ -41,7 +41,8 @@ public final class ServedHosts {
             if (!host.address().is(Kinds.HOST)) {
                 continue;
             }
-            // A host's spec has the addresses of its VM and its parts, which other hosts may read too.
+            // A host's spec names its own VM and that VM's parts. Those belong to this host, even if other hosts depend
+            // on them too.
             List<String> named = OpaqueValues.texts(host.spec()).toList();
             for (Address dependency : host.dependencies()) {
                 if (Kinds.isProviderResource(dependency.kind())) {
@@ -77,7 +78,10 @@ public final class ServedHosts {
         return new Resource(host, spec, all, "");
     }
 
-    /** Returns whether a resource has the dependencies of a {@code host} block. */
+    /**
+     * Returns whether a resource comes from a {@code host} block and inherits that block's dependencies, as the host's
+     * engine does.
+     */
     public static boolean isOfHostBlock(Address address) {
         return OF_HOST_BLOCK.contains(address.kind());
     }

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
  */
 public interface StepGraph {
 
-    /** A step in the graph. Its {@code id} is unique in the plan and the same for the same inputs. */
+    /**
+     * A step in the graph, not to be confused with a swarm node. Its {@code id} is unique in the plan and the same for
+     * the same inputs.
+     */
     record Node(String id, Step step, List<Effect> effects) {
 
         public boolean has(Class<? extends Effect> type) {

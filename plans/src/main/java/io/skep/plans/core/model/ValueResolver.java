@@ -15,8 +15,8 @@ import java.util.function.Function;
 public interface ValueResolver {
 
     /**
-     * Returns the value, with the parts unknown that need a missing or unknown output. Returns empty if nothing more is known than
-     * before. A value derived from a sensitive variable is a secret.
+     * Computes the value as far as possible. A part that needs a missing or unknown output stays unknown. Returns empty
+     * if nothing more is known than before. A value derived from a sensitive variable is a secret.
      */
     Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs);
 }
