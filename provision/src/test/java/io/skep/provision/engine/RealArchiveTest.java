@@ -11,6 +11,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
@@ -114,9 +115,14 @@ class RealArchiveTest {
     @Test
     @Order(4)
     void uninstalling_twice_leaves_only_the_data() throws Exception {
+        Entries spec = spec("url", "file:///srv/new.tgz", checksum("new"));
+        // As in a plan, skep's settings are removed first.
+        context.nextStep();
+        new UnconfigureEngine(ENGINE, spec).run(context);
+
         for (int times = 0; times < 2; times++) {
             context.nextStep();
-            new UninstallEngine(ENGINE, spec("url", "file:///srv/new.tgz", checksum("new"))).run(context);
+            new UninstallEngine(ENGINE, spec).run(context);
         }
 
         assertThat(

@@ -219,6 +219,8 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
                 systemctl disable docker.socket docker.service
                 set -e
                 rm -f /etc/systemd/system/docker.socket /etc/systemd/system/docker.service /usr/bin/docker /usr/bin/dockerd
+                drop_ins=/etc/systemd/system/docker.service.d
+                [ ! -d $drop_ins ] || [ -n "$(ls -A $drop_ins)" ] || rmdir $drop_ins
                 systemctl daemon-reload
                 rm -rf %s
                 """.formatted(EngineFiles.STATIC_BINARIES, VERSIONS_DIRECTORY));
