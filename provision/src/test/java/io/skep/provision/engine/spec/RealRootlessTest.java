@@ -137,10 +137,12 @@ class RealRootlessTest {
 
         assertThat(host.exec(LIST_DOCKERD_USERS)).isEqualTo("root");
         assertThat(host.exec("docker info -f '{{.DockerRootDir}}'")).isEqualTo("/var/lib/docker");
-        assertThat(
-                        host.exec(
-                                "find /etc /home -name 'skep-*' -o -path '/home/*' ! -type d -a \\( -path '*/systemd/*' -o -type l \\)"))
-                .isEmpty();
+        String skepFiles = host.exec(
+                "find /etc /home -name 'skep-*' -o -path '/home/*' ! -type d -a \\( -path '*/systemd/*' -o -type l \\)");
+        assertThat(skepFiles.lines())
+                .as("only the files that every engine has that runs as root")
+                .containsExactlyInAnyOrder(
+                        "/etc/systemd/system/docker.service.d/skep-forwarding.conf", "/etc/docker/skep-forwarding.sh");
         assertThat(observedValues(rootSpec)).isEqualTo(rootSpec);
     }
 
