@@ -194,7 +194,7 @@ class FaultsTest {
 
         Result apply = other.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exitCode()).as(apply.text()).isIn(1, 6);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(8);
         assertThat(apply.text())
                 .contains(
                         "same",
