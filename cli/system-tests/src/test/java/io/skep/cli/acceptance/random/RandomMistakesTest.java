@@ -150,6 +150,9 @@ class RandomMistakesTest {
     private void makeAndUndo(Mistake mistake) throws Exception {
         switch (mistake) {
             case BLOCK_REMOVED -> {
+                // A volume that an earlier mistake has replaced has no backup yet. The new row is only in the old copy.
+                shell(SCHEDULED_BACKUP);
+                writeRow();
                 assertThat(apply("")).contains("an old copy on a", "is now the old copy db.old-");
                 apply(LEDGER);
                 assertThat(skep.succeed("volume", "list")).doesNotContain("none yet");
