@@ -47,7 +47,8 @@
     <tests.forks>1</tests.forks>
     <!--
       The optimizing JIT compiler costs more than it gains, except for cryptography: it makes key derivation three times as fast.
-      So the directives exclude all other code from it. ./dev soak lifts that limit. The JVM would also announce them on standard output.
+      So the directives exclude all other code from it. ./dev soak lifts that limit.
+      DisplayVMOutput is off, because the JVM would announce the directives on standard output, which Surefire reads.
     -->
     <tests.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler-directives.json"</tests.compiler>
     <tests.heap/>
