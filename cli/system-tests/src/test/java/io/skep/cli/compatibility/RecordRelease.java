@@ -17,7 +17,12 @@ import java.util.TreeSet;
  */
 final class RecordRelease {
     /** The types to record beside those of the earlier releases. */
-    private static final List<String> NEW_TYPES = List.of();
+    private static final List<String> NEW_TYPES = List.of(
+            "io.skep.drivers.CapacityReport",
+            "io.skep.drivers.CloudAccount",
+            "io.skep.drivers.DefaultSize",
+            "io.skep.drivers.NewMachine",
+            "io.skep.plans.failure.UserError");
 
     /** The commands whose JSON output is recorded, with any exit code but 0. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(

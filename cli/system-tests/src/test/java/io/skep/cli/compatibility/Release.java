@@ -15,6 +15,9 @@ record Release(Path directory) {
     /** The {@code @MethodSource} that runs a test once for each release. */
     static final String ALL = "io.skep.cli.compatibility.Release#all";
 
+    /** The {@code @MethodSource} for the formats that 0.2.0 introduced. */
+    static final String SINCE_0_2 = "io.skep.cli.compatibility.Release#sinceSecond";
+
     /** The {@code @MethodSource} for the formats that 0.3.0 introduced. */
     static final String SINCE_0_3 = "io.skep.cli.compatibility.Release#sinceThird";
 
@@ -26,6 +29,10 @@ record Release(Path directory) {
 
     static List<Release> first() throws IOException, URISyntaxException {
         return all().subList(0, 1);
+    }
+
+    static List<Release> sinceSecond() throws IOException, URISyntaxException {
+        return all().stream().skip(1).toList();
     }
 
     static List<Release> sinceThird() throws IOException, URISyntaxException {

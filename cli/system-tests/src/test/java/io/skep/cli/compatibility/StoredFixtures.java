@@ -134,9 +134,16 @@ final class StoredFixtures {
               image    = "busybox:1.37"
               mode     = "replicated-job"
               schedule = "0 4 * * *"
+              host     = host.manager
             }
 
-            stack "shop" { compose = "compose.yaml" }
+            stack "shop" {
+              compose         = "compose.yaml"
+              sensitive       = ["CACHE_PASSWORD"]
+              accept_warnings = { port-on-all-addresses = "The firewall closes the port." }
+              adapt {}
+              update { failure_action = "rollback" }
+            }
 
             module "proxy" { source = "git::REPOSITORY" }
             module "queue" {
@@ -145,6 +152,11 @@ final class StoredFixtures {
             }
 
             resource "terraform_data" "release" { input = "one" }
+
+            output "release" {
+              type  = string
+              value = terraform_data.release.output
+            }
 
             hook "kill" {
               on    = ["after_join"]
@@ -156,6 +168,8 @@ final class StoredFixtures {
             services:
               cache:
                 image: redis:7
+                ports: ["127.0.0.1:6379:6379"]
+                environment: { PASSWORD: "${CACHE_PASSWORD}" }
                 deploy: { replicas: 2 }
             """;
 
@@ -192,6 +206,7 @@ final class StoredFixtures {
         Project project = new Project(directory, Instant.now());
         project.write("main.hcl", topology);
         project.write("compose.yaml", COMPOSE);
+        project.write(".env", "CACHE_PASSWORD=fixture-password\n");
         project.write("token.txt", "fixture-token");
         project.write("app/page", "hello\n");
         project.write("app/Dockerfile", "FROM nginx:1.27\nCOPY page /\n");

@@ -130,6 +130,16 @@ class StoredProjectsTest {
                 .isEqualTo(swarm.at("/services/0/wanted").asInt());
     }
 
+    @ParameterizedTest
+    @MethodSource(Release.SINCE_0_2)
+    void the_history_lists_the_apply_and_what_it_created(Release release) throws Exception {
+        JsonNode runs = release.stored("clear", target).json("history", "-json").path("runs");
+
+        assertThat(runs).hasSize(1);
+        assertThat(runs.at("/0/command").asString()).isEqualTo("apply");
+        assertThat(runs.at("/0/changes").findValuesAsString("address")).containsAll(release.lines("addresses"));
+    }
+
     /** Removing a host's settings reads the undo records that the release left there. */
     @ParameterizedTest
     @MethodSource(Release.SINCE_0_3)
