@@ -40,7 +40,7 @@ final class RealRun implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 3;
     private static final String REPLACE = "-replace=volume.data";
     private static final String WAIT_FOR_ELECTION = "Wait, because an election may be in progress";
-    private static final String NO_CAPACITY = ServiceWarnings.START_FIRST_BLOCKED.label();
+    private static final String NO_CAPACITY = ServiceWarnings.START_FIRST_BLOCKED.id();
     private static final String STALLED = "An engine that could not record a task";
     private static final Pattern FORCE = Pattern.compile("docker service update --force (\\w+)");
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
