@@ -34,8 +34,8 @@
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- By default, only the short tests that need nothing but a JDK run. docs/development/README.md explains the tags. -->
-    <tests.excluded>tools,long,soak,lab,plugins,slow,apk</tests.excluded>
+    <!-- By default, only the tests without a tag run. They are short, and need nothing but a JDK. docs/development/README.md explains the tags. -->
+    <tests.excluded>any()</tests.excluded>
     <!-- Java then looks up names in that file only, and never asks DNS. -->
     <tests.without.dns>-Djdk.net.hosts.file=/etc/hosts</tests.without.dns>
     <!-- The programs that tests start get a proxy on a port on which nothing can listen. -->

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What tests need around them: a clean environment, programs, host images and an installation of skep. Sourced by ./dev.
 
-# How the classes under test are built, and where. ./dev test changes both, to run the classes that the build checks have compiled.
+# How the classes under test are built, and where. ./dev full changes both, to run the classes that the build checks have compiled.
 build_profile=-Dquick build_directory=target/quick
 
 # Removes what would let a test act as the developer, or change what skep does in it. pom.xml turns off metadata services.
@@ -17,7 +17,8 @@ clean_environment() {
     done
 }
 
-prepare_fast_tests() {
+# What the tests with the tag "tools" need.
+prepare_tools() {
     clean_environment
     find_jdk
     find_maven
@@ -30,7 +31,7 @@ prepare_fast_tests() {
 
 # An engine that answers, and Testcontainers without its helper images from the Internet.
 prepare_lab() {
-    prepare_fast_tests
+    prepare_tools
     ready_engine
     ready_image_builder
     ready_state_servers
@@ -325,9 +326,11 @@ timed() {
 print_times() {
     echo "Slowest test classes:"
     find . -path '*/target/*surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + |
-        sed -E 's/.* name="([^"]*)".* time="([0-9]+).*/\2 \1/' | sort -rn | awk 'NR <= 15 { printf "%5d s  %s\n", $1, $2 }'
-    echo "Stages:"
-    cat target/stages
+        sed -E 's/.* name="([^"]*)".* time="([0-9]+).*/\2 \1/' | sort -rn | awk 'NR <= 10 { printf "%5d s  %s\n", $1, $2 }'
+    if [ -f target/stages ]; then
+        echo "Stages:"
+        cat target/stages
+    fi
     printf '%5d s  in all\n' "$SECONDS"
 }
 
@@ -343,11 +346,26 @@ print_failures() {
         grep -v '^[[:space:]]*at \(org\|java\)\.' | cut -c 1-400 | head -n 120 || :
 }
 
+forget_reports() {
+    rm -rf ./{*,*/*}/target/{,quick/}surefire-reports
+}
+
 # run_tests COMMAND...: fails if the command fails or runs no test.
 run_tests() {
     local verdict=0
-    rm -rf ./{*,*/*}/target/{,quick/}surefire-reports
+    forget_reports
     "$@" || verdict=$?
+    count_tests || verdict=1
+    return "$verdict"
+}
+
+# run_and_summarize COMMAND...: as run_tests, and ends with the failures, the times and the count.
+run_and_summarize() {
+    local verdict=0
+    forget_reports
+    "$@" || verdict=$?
+    print_failures
+    print_times
     count_tests || verdict=1
     return "$verdict"
 }

@@ -136,7 +136,7 @@
   </build>
 
   <profiles>
-    <!-- skep loads some jars from its installation. ./dev stages a whole one. Plain Maven copies only those jars. -->
+    <!-- skep loads some jars from its installation. ./dev full stages a whole one. Plain Maven and ./dev test copy only those jars. -->
     <profile>
       <id>bundled-jars</id>
       <activation>
@@ -147,6 +147,61 @@
       <properties>
         <tests.installation>${project.build.directory}/installation</tests.installation>
       </properties>
+      <!-- These add nothing to the class path. They make a parallel build finish those modules first. -->
+      <dependencies>
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>driver-aws</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>driver-google</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>driver-jclouds</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>plans-providers</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -162,42 +217,42 @@
                   <outputDirectory>${project.build.directory}/installation</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>../../drivers/aws/target</directory>
+                      <directory>../../drivers/aws/${build.path}</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/aws</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../drivers/aws/target/lib</directory>
+                      <directory>../../drivers/aws/${build.path}/lib</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/aws</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../drivers/google/target</directory>
+                      <directory>../../drivers/google/${build.path}</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/google</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../drivers/google/target/lib</directory>
+                      <directory>../../drivers/google/${build.path}/lib</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/google</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../drivers/jclouds/target</directory>
+                      <directory>../../drivers/jclouds/${build.path}</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/jclouds</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../drivers/jclouds/target/lib</directory>
+                      <directory>../../drivers/jclouds/${build.path}/lib</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>drivers/jclouds</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../plans/providers/target</directory>
+                      <directory>../../plans/providers/${build.path}</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>lib/providers</targetPath>
                     </resource>
                     <resource>
-                      <directory>../../plans/providers/target/lib</directory>
+                      <directory>../../plans/providers/${build.path}/lib</directory>
                       <includes><include>*.jar</include></includes>
                       <targetPath>lib/providers</targetPath>
                     </resource>
