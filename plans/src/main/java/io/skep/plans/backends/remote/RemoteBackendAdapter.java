@@ -9,6 +9,8 @@ import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.text.UninterruptibleIo;
+import io.skep.plans.text.UninterruptibleIo.IoTask;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,8 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -301,7 +301,8 @@ public final class RemoteBackendAdapter implements Backend {
     <T> T withRetries(IoTask<T> request) {
         guard.beforeRequest();
         try {
-            return runUninterruptibly(() -> retry(request));
+            // The state must be written even if the step is interrupted.
+            return UninterruptibleIo.call(() -> retry(request));
         } catch (RemoteBackend.BusyException busy) {
             throw new StateLockedException(
                     FailureMessage.of(busy), busy.nextSteps().toArray(NextStep[]::new));
@@ -351,50 +352,5 @@ public final class RemoteBackendAdapter implements Backend {
                 + ", as its server asks");
         clock.pause(wait);
         return waitLeft.minus(wait);
-    }
-
-    @FunctionalInterface
-    interface IoTask<T> {
-        T call() throws IOException;
-    }
-
-    /**
-     * Runs I/O on a separate thread that is never interrupted. Interrupting a step would otherwise close the connection in
-     * use, and the state must still be written. The caller's interrupt status is preserved.
-     */
-    private static <T> T runUninterruptibly(IoTask<T> task) throws IOException {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Thread.ofVirtual().start(() -> {
-            try {
-                result.complete(task.call());
-            } catch (IOException | RuntimeException | Error e) {
-                result.completeExceptionally(e);
-            }
-        });
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return result.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } catch (ExecutionException e) {
-            throw unwrap(e);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    private static IOException unwrap(ExecutionException e) {
-        return switch (e.getCause()) {
-            case IOException ioException -> ioException;
-            case RuntimeException runtimeException -> throw runtimeException;
-            case Error error -> throw error;
-            case null, default -> throw new IllegalStateException(e);
-        };
     }
 }
