@@ -11,11 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Opens a directory of class-path resources as a path, whether it is on disk or in a jar. */
+/**
+ * Opens a directory of class-path resources as a path, whether it is on disk or in a jar. Read its files with {@link
+ * io.skep.plans.text.UserFiles}: if a thread is interrupted during any other read, the jar is closed for all threads.
+ */
 public final class ClassPathDirectory {
 
     /** A jar stays open until skep exits, as it does in its class loader. */
     private static final Map<String, Path> OPENED = new ConcurrentHashMap<>();
+
+    /** Keeps a query of a file's attributes from reading the jar for extended timestamps, which can be interrupted. */
+    private static final Map<String, String> ZIP_OPTIONS = Map.of("zipinfo-time", "false");
 
     private ClassPathDirectory() {}
 
@@ -28,7 +34,7 @@ public final class ClassPathDirectory {
     private static Path open(URL url) {
         try {
             return url.openConnection() instanceof JarURLConnection jar
-                    ? FileSystems.newFileSystem(Path.of(jar.getJarFileURL().toURI()))
+                    ? FileSystems.newFileSystem(Path.of(jar.getJarFileURL().toURI()), ZIP_OPTIONS)
                             .getPath("/" + jar.getEntryName())
                     : Path.of(url.toURI());
         } catch (IOException e) {

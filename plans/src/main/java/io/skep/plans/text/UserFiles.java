@@ -14,6 +14,7 @@ import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -63,8 +64,17 @@ public final class UserFiles {
     /** Reads a file or pipe. Fails as soon as it exceeds the size limit. */
     public static byte[] readBytes(Path file) throws IOException {
         Optional<byte[]> unsaved = Inspection.unsavedContent(file);
-        try (InputStream input =
-                unsaved.isPresent() ? new ByteArrayInputStream(unsaved.get()) : Files.newInputStream(file)) {
+        if (unsaved.isPresent()) {
+            return readBytes(new ByteArrayInputStream(unsaved.get()));
+        }
+        // All readers of a jar share one channel, which an interrupt would close for good.
+        return file.getFileSystem().equals(FileSystems.getDefault())
+                ? readSaved(file)
+                : UninterruptibleIo.call(() -> readSaved(file));
+    }
+
+    private static byte[] readSaved(Path file) throws IOException {
+        try (InputStream input = Files.newInputStream(file)) {
             return readBytes(input);
         }
     }

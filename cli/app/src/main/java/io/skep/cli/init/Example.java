@@ -1,6 +1,7 @@
 package io.skep.cli.init;
 
 import io.skep.plans.local.ClassPathDirectory;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,9 +67,9 @@ public record Example(String name, String summary, String firstCommand) {
         SortedMap<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(directory)) {
             for (Path file : paths.filter(Files::isRegularFile).toList()) {
-                String text = Files.readString(file);
+                String text = UserFiles.readText(file);
                 if (text.contains(SHARED_IMAGE_SCRIPT)) {
-                    files.put(IMAGE_SCRIPT, Files.readString(examples.resolve("images/" + IMAGE_SCRIPT)));
+                    files.put(IMAGE_SCRIPT, UserFiles.readText(examples.resolve("images/" + IMAGE_SCRIPT)));
                 }
                 files.put(directory.relativize(file).toString(), rewriteRepositoryPaths(text));
             }
