@@ -1,6 +1,7 @@
 package io.skep.plans.core.format;
 
 import io.skep.plans.text.Inspection;
+import io.skep.plans.text.UninterruptibleIo;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,14 +70,11 @@ public final class AtomicFile {
     /** Syncs the directory that contains a file, even if the current thread is interrupted. */
     public static void syncParentDirectory(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
-        // Only a channel can sync a directory, and a pending interrupt would close it first.
-        boolean interrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+        // Only a channel can sync a directory, and an interrupt would close it.
+        UninterruptibleIo.run(() -> {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
             }
-        }
+        });
     }
 }
