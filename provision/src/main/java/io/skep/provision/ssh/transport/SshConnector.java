@@ -6,6 +6,7 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.UninterruptibleIo;
 import io.skep.provision.ssh.auth.Authentication;
 import io.skep.provision.ssh.auth.HostKeyCheck;
 import io.skep.provision.ssh.auth.LoginMethods;
@@ -13,8 +14,10 @@ import io.skep.provision.ssh.auth.LoginRejectedException;
 import io.skep.provision.ssh.auth.LoginSettingsException;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -299,7 +302,7 @@ public final class SshConnector {
      * Creates the socket of one connection, with TCP_NODELAY, without which a login takes about three times as long. It
      * keeps the first bytes that arrive, because SSHJ discards what a server sends in place of its greeting.
      */
-    private static final class NoDelaySockets extends SocketFactory {
+    static final class NoDelaySockets extends SocketFactory {
 
         private static final int KEPT_BYTES = 32;
 
@@ -328,6 +331,18 @@ public final class SshConnector {
                         @Override
                         public int read(byte[] buffer, int offset, int length) throws IOException {
                             return in.read(buffer, offset, length);
+                        }
+                    };
+                }
+
+                @Override
+                public OutputStream getOutputStream() throws IOException {
+                    return new FilterOutputStream(super.getOutputStream()) {
+                        // Every session writes its own packets. Interrupting a virtual thread that is blocked here
+                        // would close the socket for all of them. If the host is gone, the keepalive ends the wait.
+                        @Override
+                        public void write(byte[] buffer, int offset, int length) throws IOException {
+                            UninterruptibleIo.run(() -> out.write(buffer, offset, length));
                         }
                     };
                 }
