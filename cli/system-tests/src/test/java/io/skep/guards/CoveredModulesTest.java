@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./dev quick MODULE} picks scenarios from a table, so a package that is missing there would never be picked. */
+/** {@code ./dev test MODULE} picks scenarios from a table, so a package that is missing there would never be picked. */
 class CoveredModulesTest {
 
     private static final Path HOME = Path.of(System.getProperty("skep.home"));

@@ -53,9 +53,7 @@ class TestCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
                     class SampleChecks { @Test void t() {} }                      | Surefire does not find
                     abstract class SampleTest { @Test void t() {} }               | Surefire does not find
                     class SampleTest { static class InTest { @Test void t() {} } } | Surefire does not find

@@ -41,12 +41,12 @@ public final class HostContainer extends GenericContainer<HostContainer> {
         withCreateContainerCmdModifier(command -> configure(command, hostname));
     }
 
-    /** Returns the image that {@code ./dev test} prepares. */
+    /** Returns the image that {@code ./dev full} prepares. */
     public static String image() {
         String image = System.getProperty("skep.host.image", "");
         if (image.isEmpty()) {
             throw new IllegalStateException(
-                    "No image for test hosts: the system property skep.host.image is not set. Run `./dev test`.");
+                    "No image for test hosts: the system property skep.host.image is not set. Run `./dev full`.");
         }
         return image;
     }

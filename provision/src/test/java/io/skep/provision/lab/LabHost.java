@@ -15,7 +15,7 @@ import org.testcontainers.containers.Container;
 /**
  * A disposable test host: a container that runs systemd and sshd, with the users root and admin (who can use sudo), and
  * a volume for a nested engine's data. Closing it removes the container and its data. Requires a Docker Engine and the
- * image that {@code ./dev test} builds.
+ * image that {@code ./dev full} builds.
  */
 public final class LabHost implements AutoCloseable {
 

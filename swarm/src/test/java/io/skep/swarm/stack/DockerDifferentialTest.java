@@ -71,7 +71,7 @@ class DockerDifferentialTest {
 
     @Test
     void skep_reads_a_stack_as_docker_does_or_names_the_difference() throws Exception {
-        assertThat(DOCKER).as("./dev lab installs the Docker CLI").isExecutable();
+        assertThat(DOCKER).as("./dev full installs the Docker CLI").isExecutable();
         for (int seed = 0; seed < SEEDS; seed++) {
             compare(seed);
         }

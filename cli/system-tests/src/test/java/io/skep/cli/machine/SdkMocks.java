@@ -35,7 +35,7 @@ public final class SdkMocks {
                     .getConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot start the mock of the " + driver + " driver; run ./dev test", e);
+            throw new IllegalStateException("cannot start the mock of the " + driver + " driver; run ./dev full", e);
         }
     }
 

@@ -42,6 +42,6 @@ final class HeadlessChromium {
                 .filter(File::canExecute)
                 .findFirst()
                 .orElseThrow(
-                        () -> new AssertionError(program + " is not on the PATH. Run ./dev lab, which installs it."));
+                        () -> new AssertionError(program + " is not on the PATH. Run ./dev full, which installs it."));
     }
 }

@@ -191,7 +191,7 @@ class MonitoringTest extends FleetFixture {
         promtool("", "test", "rules", RULES.resolveSibling("alerts-test.yml").toString());
     }
 
-    /** Runs the promtool that {@code ./dev test} provides, and expects it to succeed. */
+    /** Runs the promtool that {@code ./dev full} provides, and expects it to succeed. */
     private static void promtool(String input, String... args) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of(HOME.resolve("target/promtool/promtool").toString()));
