@@ -94,53 +94,6 @@ minimal() {
   switch_to_busybox
 }
 
-alpine() {
-  unpack_openrc
-  engines
-  install /srv/apk /usr/sbin/apk
-  mkdir -p /etc/apk/keys /srv/alpine/x86_64 /lib/apk/db ../openrc/etc/init.d ../openrc/etc/conf.d
-  echo 'DOCKER_OPTS=""' > ../openrc/etc/conf.d/docker
-  cat > ../openrc/etc/init.d/docker <<'END'
-#!/usr/sbin/openrc-run
-supervisor=supervise-daemon
-command=/usr/sbin/dockerd
-command_args=$DOCKER_OPTS
-output_log=/var/log/docker.log
-error_log=$output_log
-retry=60
-start_pre() {
-  for each in blkio cpuset devices freezer memory pids; do
-    [ -d /sys/fs/cgroup/$each ] || { mkdir /sys/fs/cgroup/$each && mount -t cgroup -o $each cgroup /sys/fs/cgroup/$each; }
-  done
-}
-END
-  chmod +x ../openrc/etc/init.d/docker
-  openssl genrsa -out /srv/key 2048
-  openssl rsa -in /srv/key -pubout -out /etc/apk/keys/key.pub 2> /dev/null
-  for version in *; do
-    rm -r "$version/usr/lib"
-    mkdir -p "cli-$version/usr/bin"
-    mv "$version/usr/bin/docker" "cli-$version/usr/bin"
-    apk_of docker-engine --files "$version"
-    apk_of docker-cli --files "cli-$version"
-    apk_of docker-openrc --files ../openrc --info "install-if:docker-engine=$version-r0"
-    # The worse of the two ways in which Alpine has written it: any version of its parts will do.
-    apk_of docker --info 'depends:docker-engine docker-cli'
-  done
-  apk --sign-key /srv/key mkndx --quiet --output /srv/alpine/x86_64/Packages.adb /srv/alpine/x86_64/*.apk
-  echo /srv/alpine/x86_64/Packages.adb > /etc/apk/repositories
-  touch /etc/apk/world /lib/apk/db/installed
-  switch_to_busybox
-  rm -f /usr/bin/gpasswd /usr/sbin/user* /usr/sbin/group*
-}
-
-apk_of() {
-  name=$1
-  shift
-  apk --sign-key /srv/key mkpkg --compression none --info "name:$name" --info "version:$version-r0" --info arch:x86_64 \
-    --output "/srv/alpine/x86_64/$name-$version-r0.apk" "$@"
-}
-
 rm /etc/os-release
 printf 'ID=%s\nVERSION_ID=%s\n' "$system" "$release" > /etc/os-release
 case $system in

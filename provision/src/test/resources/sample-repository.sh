@@ -15,10 +15,6 @@ for name in hello needy; do
     dpkg-deb --build $name /srv/sample/$name.deb >&2
     dpkg-deb -f /srv/sample/$name.deb | grep .
     printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' $name.deb "$(wc -c < /srv/sample/$name.deb)" "$(sha256sum /srv/sample/$name.deb | cut -c -64)"
-  elif command -v apk > /dev/null; then
-    mkdir -p /srv/sample/x86_64
-    apk --sign-key /srv/key mkpkg --info name:$name --info version:99-r0 --info arch:x86_64 ${needs:+--info "depends:$needs"} \
-      --files $name --output /srv/sample/x86_64/$name-99-r0.apk
   else
     printf 'Name: %s\nVersion: 99\nRelease: 1\nSummary: -\nLicense: MIT\nAutoReqProv: no\n%s\n%%description\n-\n%%install\ncp -a %s/. %%{buildroot}\n%%files\n/usr/share/%s\n' \
       $name "${needs:+Requires: $needs}" "$PWD/$name" $name > spec
@@ -33,9 +29,6 @@ if command -v apt-get > /dev/null; then
     printf 'Date: %s\nSHA256:\n %s %s Packages\n' "$(date -Ru)" "$(sha256sum Packages | cut -c -64)" "$(wc -c < Packages)" | gpg --clearsign > InRelease
     gpg --armor --export > key
   fi
-elif command -v apk > /dev/null; then
-  apk --sign-key /srv/key mkndx --quiet --output /srv/sample/x86_64/Packages.adb /srv/sample/x86_64/*.apk
-  cp /etc/apk/keys/key.pub /srv/sample/key
 else
   if ! command -v zypper > /dev/null; then
     rpmsign --addsign --key-id "$(cat /srv/fingerprint)" /srv/sample/*/*.rpm

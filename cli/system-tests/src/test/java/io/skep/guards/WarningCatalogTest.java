@@ -26,7 +26,7 @@ class WarningCatalogTest {
     private static final Pattern DECLARATION =
             Pattern.compile("WarningType\\s*\\.(?:hazard|notice)\\(|new WarningType\\(");
     private static final Pattern ASSERTION = Pattern.compile("assertRaised\\(\\s*(\\w+\\.\\w+)\\s*,");
-    private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@Tag\\(\"(?:slow|soak|plugins|apk)\"\\)");
+    private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@Tag\\(\"(?:slow|soak|plugins)\"\\)");
 
     private static final String HEADER = """
             # Warnings

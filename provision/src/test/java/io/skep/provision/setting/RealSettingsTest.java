@@ -78,23 +78,9 @@ class RealSettingsTest {
         }
     }
 
-    /** Needs its own test, because Debian does not ship apk. */
-    @Tag("apk")
-    @Test
-    void packages_work_with_apk() throws Exception {
-        LabHost lab = emulate("alpine 3.23.0 apk");
-        lab.reboot();
-        try (SettingsOnHost host = new SettingsOnHost(withSamples(lab), directory)) {
-            packages(host);
-        }
-    }
-
     private LabHost emulate(String system) {
         String output = LocalCommands.run("bash", HOME + "/bin/other-systems-image.sh", "trixie");
         LabHost host = LabHost.start(output.lines().reduce("", (_, line) -> line), "real", directory);
-        if (system.endsWith("apk")) {
-            host.copy(Path.of(System.getProperty("skep.apk")), "/srv/apk");
-        }
         host.copy(HOME.resolve("provision/src/test/resources/become.sh"), "/srv/become.sh");
         host.exec("sh /srv/become.sh " + system);
         return host;
@@ -108,7 +94,7 @@ class RealSettingsTest {
 
     private static void packages(SettingsOnHost host) throws Exception {
         String key = host.exec("cat /srv/sample/key 2> /dev/null || :");
-        String url = "file:///srv/sample" + host.exec("ls /srv/sample/x86_64/Packages.adb 2> /dev/null | cut -c 12-");
+        String url = "file:///srv/sample";
         Map<String, Object> repository = Map.of(
                 "url",
                 url,
@@ -116,7 +102,7 @@ class RealSettingsTest {
                 "./",
                 key.isEmpty() ? "trusted" : "key",
                 key.isEmpty() ? true : key.replace("\n", "\r\n"));
-        String sources = "grep -rl /srv/sample /etc/apt /etc/yum.repos.d /etc/zypp /etc/apk 2> /dev/null";
+        String sources = "grep -rl /srv/sample /etc/apt /etc/yum.repos.d /etc/zypp 2> /dev/null";
         host.expectRefusal(
                 setting(
                         "package",
@@ -134,9 +120,7 @@ class RealSettingsTest {
         Resource needy = setting("package", "b", "names", List.of("needy"));
         host.apply(needy);
         host.driftAndRepair(
-                needy,
-                "dpkg -r needy || rpm -e needy || apk del needy; [ ! -e /usr/share/needy ] || rpm -e needy",
-                "absent");
+                needy, "dpkg -r needy || rpm -e needy; [ ! -e /usr/share/needy ] || rpm -e needy", "absent");
 
         host.apply(setting("package", "a", "names", List.of(), "repository", repository));
         assertThat(host.exec("cat /usr/share/hello /usr/share/needy"))

@@ -9,21 +9,17 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A connection that records every command and its result as text, or replays such a recording in place of a real host.
- * During replay, a command that differs from the recording fails the test.
+ * A connection that records every command and its result as text, or replays such a text in place of a real host.
+ * During replay, a command that differs from the text fails the test.
  *
  * <p>In the text, {@code $} marks the command, {@code >} standard output, {@code !} standard error and {@code =} the
  * exit status. A repeated script is referred to by its number.
@@ -31,9 +27,7 @@ import java.util.stream.Collectors;
 public final class Transcript implements Connection {
 
     private final Optional<Connection> host;
-    private final Deque<String> recorded;
-    private final Map<Integer, Command> syntheticCommands;
-    private int position;
+    private final Deque<String> exchanges;
     private final List<String> scripts = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
 
@@ -41,36 +35,19 @@ public final class Transcript implements Connection {
         CommandResult call(Connection host) throws RemoteException, InterruptedException;
     }
 
-    private Transcript(Optional<Connection> host, String recorded, Map<Integer, Command> syntheticCommands) {
-        this.syntheticCommands = new TreeMap<>(syntheticCommands);
+    private Transcript(Optional<Connection> host, String text) {
         this.host = host;
-        this.recorded = new ArrayDeque<>(recorded.isEmpty() ? List.of() : List.of(recorded.split("\n\n")));
+        this.exchanges = new ArrayDeque<>(text.isEmpty() ? List.of() : List.of(text.split("\n\n")));
     }
 
     /** Returns a transcript that records the traffic to a real host. */
     public static Transcript recording(Connection host) {
-        return new Transcript(Optional.of(host), "", Map.of());
+        return new Transcript(Optional.of(host), "");
     }
 
-    /**
-     * Returns a transcript that replays a recording.
-     *
-     * @param syntheticCommands commands that are missing from the recording, keyed by their position among all commands sent.
-     *     Each must be sent at exactly that position. Its result, success without output, is synthetic rather than
-     *     recorded.
-     */
-    public static Transcript replaying(String text, Map<Integer, Command> syntheticCommands) {
-        return new Transcript(Optional.empty(), text, syntheticCommands);
-    }
-
-    /** Returns the synthetic command that stands for reading a file, which then does not exist. */
-    public static Command readOf(String path) {
-        return new Command("(read) " + path, false, Optional.empty(), Duration.ZERO);
-    }
-
-    /** Returns the positions of the synthetic commands that have not been sent. */
-    public Set<Integer> unsentPositions() {
-        return syntheticCommands.keySet();
+    /** Returns a transcript that replays a text. */
+    public static Transcript replaying(String text) {
+        return new Transcript(Optional.empty(), text);
     }
 
     /** Returns the transcript so far. */
@@ -127,12 +104,6 @@ public final class Transcript implements Connection {
     }
 
     private CommandResult exchange(String sent, HostCall call) throws RemoteException, InterruptedException {
-        position++;
-        Command expected = syntheticCommands.remove(position);
-        if (expected != null) {
-            assertThat(sent).as("command %d", position).isEqualTo(expected.line());
-            return new CommandResult(sent.startsWith("(read) ") ? 1 : 0, "", "");
-        }
         String request = prefixLines("$", abbreviate(sent));
         CommandResult output = host.isPresent() ? call.call(host.get()) : replay(request);
         text.append(request)
@@ -153,10 +124,9 @@ public final class Transcript implements Connection {
     }
 
     private CommandResult replay(String request) {
-        String next = recorded.isEmpty() ? "" : recorded.removeFirst();
+        String next = exchanges.isEmpty() ? "" : exchanges.removeFirst();
         assertThat(request)
-                .as(
-                        "the command sent; if the change is intended, record again as described in docs/reference/operating-systems.md")
+                .as("the command sent; if the change is intended, see docs/reference/operating-systems.md#testing")
                 .isEqualTo(prefixLines("$", extractLines(next, "$")));
         return new CommandResult(
                 Integer.parseInt(extractLines(next, "=").strip()), extractLines(next, ">"), extractLines(next, "!"));
