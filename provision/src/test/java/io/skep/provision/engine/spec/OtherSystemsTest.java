@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.StubPlanContext;
+import io.skep.provision.engine.daemon.RecordingFile;
 import io.skep.provision.engine.daemon.Transcript;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the engine lifecycle on operating systems that are not available as lab hosts. The tests run real package tools
- * and engines on a host that emulates each system ({@code become.sh}), and {@code -Dskep.transcripts=write} records
+ * and engines on a host that emulates each system ({@code become.sh}), and {@code ./dev transcripts} records
  * those runs. Every build replays the recordings. Alpine cannot be emulated, because Debian does not ship apk, so its
  * transcript is hand-written.
  */
@@ -85,7 +86,7 @@ class OtherSystemsTest {
     @ParameterizedTest
     @EnumSource(names = "ALPINE", mode = EnumSource.Mode.EXCLUDE)
     void sends_the_recorded_commands(EmulatedSystem system) throws Exception {
-        replay(system, Files.readString(system.recording()));
+        replay(system, RecordingFile.read(system.recording()));
     }
 
     @Test
@@ -134,7 +135,7 @@ class OtherSystemsTest {
                     connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
             runLifecycle(system, transcript);
             if ("write".equals(System.getProperty("skep.transcripts"))) {
-                Files.writeString(system.recording(), transcript.text());
+                RecordingFile.write(system.recording(), transcript.text());
             }
         }
     }
