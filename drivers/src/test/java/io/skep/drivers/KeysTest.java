@@ -14,10 +14,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the host keys and login keys that drivers generate, and the cloud-init user data that installs them. */
+@Tag("long")
 class KeysTest {
 
     private static final Ownership OWNER = new Ownership("shop", "lineage");

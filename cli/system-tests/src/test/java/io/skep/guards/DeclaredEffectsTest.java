@@ -22,12 +22,14 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step reaches a call that restarts, stops, leaves or deletes only if it declares an effect that permits the call. */
+@Tag("long")
 class DeclaredEffectsTest {
 
     private static final Set<String> RAW_REQUESTS = Set.of("delete", "put", "updateSpec");

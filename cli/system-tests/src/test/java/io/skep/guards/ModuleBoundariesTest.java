@@ -10,12 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.Inspection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The allowed dependencies: {@code cli -> {drivers, provision, swarm} -> plans}, and the layers inside the modules. */
+@Tag("long")
 class ModuleBoundariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli", "cli.lsp"})

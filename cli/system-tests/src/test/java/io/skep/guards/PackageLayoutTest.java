@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Packages are small, form no cycles, and hold types whose names are unique. */
+@Tag("long")
 class PackageLayoutTest {
     private static final int MAX_TYPES = 30;
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an account has room for, what its token permits, and which Droplets its lists show. */
+@Tag("long")
 class DropletCapacityTest {
     private static final Entries SETTINGS =
             Values.textEntries(Map.of("region", "nyc3", "size", "s-1vcpu-2gb", "image", "debian-13-x64"));

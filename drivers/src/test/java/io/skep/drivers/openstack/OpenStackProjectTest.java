@@ -28,12 +28,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the account check, Nova's limits, guests, and servers that another tool created. */
+@Tag("long")
 class OpenStackProjectTest {
     private static final MockCloud.Guests.Addresses ADDRESSES = new MockCloud.Guests.Addresses("192.0.2.9", "10.1.0.9");
     private final FakeOpenStack cloud = new FakeOpenStack();

@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that drivers in directories of jars are found by name, loaded on demand and isolated from skep's libraries. */
+@Tag("long")
 class DriverDirectoriesTest {
 
     /**

@@ -21,10 +21,12 @@ import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Private clouds have certificates that no public authority signed. */
+@Tag("long")
 class JdkHttpTransportTest {
 
     private static final char[] PASSWORD = "changeit".toCharArray();

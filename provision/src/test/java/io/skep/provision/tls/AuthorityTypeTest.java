@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests creating, keeping and rotating the CA and a client certificate, with and without an overlap period. */
+@Tag("long")
 class AuthorityTypeTest {
 
     private static final Address ALICE = Address.of("client", "alice");

@@ -18,11 +18,13 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks issued certificates with the JDK's parser and certification path validator. */
+@Tag("long")
 class CertificateIssuerTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");

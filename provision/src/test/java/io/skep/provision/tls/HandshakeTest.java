@@ -29,6 +29,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Performs real mutual TLS handshakes with host name verification, including a CA rotation while a client keeps sending
  * requests.
  */
+@Tag("long")
 class HandshakeTest {
 
     private static final Address ALICE = Address.of("client", "alice");

@@ -12,9 +12,11 @@ import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a credential is rotated when its value in the {@code rotate} block changes, and only then. */
+@Tag("long")
 class RotationTest {
 
     private static Entries rotate(String name, String value) {

@@ -11,11 +11,13 @@ import io.skep.swarm.warning.StackWarnings;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the warnings about differences from {@code docker stack deploy}, the error messages and the limits. */
+@Tag("long")
 class DockerDifferencesTest {
 
     private static String diagnostics(StackFixture stack) {

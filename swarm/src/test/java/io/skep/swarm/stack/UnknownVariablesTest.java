@@ -26,12 +26,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A variable that is unknown until apply gives what the same value gives if it is typed. */
+@Tag("long")
 class UnknownVariablesTest {
     private static final Value SECRET = new Secret(Values.text("hunter2"), new Source("var.s", Entries.NONE));
     private static final List<Value> VALUES =

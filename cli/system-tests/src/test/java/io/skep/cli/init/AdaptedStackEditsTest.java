@@ -6,11 +6,13 @@ import io.skep.cli.scenarios.harness.CommandFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits a Compose file after {@code skep init -compose} has written its topology, on the simulated fleet. */
+@Tag("long")
 class AdaptedStackEditsTest extends CommandFixture {
     private static final String SHOP = """
             name: shop

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans against a mock of DigitalOcean. skep runs in a separate process because drivers read the environment. */
+@Tag("long")
 class AccountCheckTest {
 
     @TempDir

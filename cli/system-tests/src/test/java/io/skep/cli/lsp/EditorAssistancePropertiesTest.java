@@ -23,9 +23,11 @@ import org.eclipse.lsp4j.DocumentSymbol;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.util.Ranges;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class EditorAssistancePropertiesTest {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("skep.home")).resolve("examples");

@@ -29,6 +29,7 @@ import org.eclipse.lsp4j.HoverParams;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The server agrees with {@code skep validate} on the examples, and answers however they are edited. */
+@Tag("long")
 class EditorExamplesTest {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("skep.home"), "examples").normalize();

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that the invariants of the random runs can fail. Each test violates an invariant on purpose and expects the
  * violation to be detected.
  */
+@Tag("long")
 class InvariantViolationsTest {
 
     private static final Operation APPLY = Operation.apply(

@@ -27,10 +27,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated keys are shared through the backend when the state is encrypted. */
+@Tag("long")
 class SharedKeysTest {
     private static final String ROTATED = "tls {\n overlap = \"0s\"\n rotate { ca = 2 }\n}";
 

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a plan learns about a project before it creates hosts there. */
+@Tag("long")
 class GoogleAccountCheckTest {
 
     private static final Map<String, Value> PRIVATE_HOST = Map.of("private_only", Values.bool(true));

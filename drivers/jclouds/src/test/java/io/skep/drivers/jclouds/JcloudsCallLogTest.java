@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Isolated, because the debug log belongs to the process. */
+@Tag("long")
 @Isolated
 class JcloudsCallLogTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests create-before-destroy replacements. After a crash at any point, neither instance is lost and the next apply
  * converges.
  */
+@Tag("long")
 class CreateBeforeDestroyTest {
     @TempDir
     Path directory;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests an engine with TLS: the files that are written, what a refresh observes, and the rollback of a failed change.
  */
+@Tag("long")
 class EngineTlsTest {
 
     private static final Address ENGINE = Address.of("engine", "alpha");

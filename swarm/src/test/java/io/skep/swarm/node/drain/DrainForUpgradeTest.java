@@ -19,10 +19,12 @@ import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.OverlayProbe;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests draining a node before its engine is changed, and the checks that follow. */
+@Tag("long")
 class DrainForUpgradeTest extends DrainFixture {
 
     @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests {@code skep adopt} on a swarm whose ownership labels were removed, so that it appears to have been created
  * manually. The plan of the generated topology must import everything and change nothing.
  */
+@Tag("long")
 public class AdoptTest extends FleetFixture {
 
     private static final String HOSTS_ONLY = """

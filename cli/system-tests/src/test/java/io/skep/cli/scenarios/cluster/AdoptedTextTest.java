@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.util.Base64;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adopts a swarm with seeded, awkward text wherever its objects hold text. What is written must be valid, and change nothing. */
+@Tag("long")
 class AdoptedTextTest extends FleetFixture {
 
     private static final String HOSTS = """

@@ -9,9 +9,11 @@ import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that an apply never leaves a manager locked without a known unlock key. */
+@Tag("long")
 class AutolockTest extends FleetFixture {
 
     private static final String AUTOLOCK_ON = "autolock = true";

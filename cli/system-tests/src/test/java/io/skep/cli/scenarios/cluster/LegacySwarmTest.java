@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests a legacy swarm from its creation to its migration to swarm mode, and the import of one that docker-machine
  * created.
  */
+@Tag("long")
 class LegacySwarmTest extends FleetFixture {
 
     private static final String LEGACY = """

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests what an apply reads back, and what the impact says of the containers on its hosts. */
+@Tag("long")
 class ReadBackTest extends FleetFixture {
 
     private static final String WITHIN = "Restarted, moved or removed, within the plan's impact:";

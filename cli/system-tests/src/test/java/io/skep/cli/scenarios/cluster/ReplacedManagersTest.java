@@ -20,11 +20,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the swarm survives the replacement of its managers' hosts. */
+@Tag("long")
 class ReplacedManagersTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

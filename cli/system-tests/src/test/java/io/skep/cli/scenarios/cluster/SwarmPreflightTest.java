@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests guarantee 14 for swarm steps: a plan that is known to fail is refused before the first drain. Also tests the
  * handling of hosts that are known to be powered off.
  */
+@Tag("long")
 class SwarmPreflightTest {
     private static final String NO_RESTART_SERVICE = """
         service "till" {

@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Takes over a swarm on a provider's VMs from a Terraform state, which skep writes for the purpose before it forgets them. */
+@Tag("long")
 class TakenSwarmTest extends ProviderVmsFixture {
 
     private static final String CONFIGURATION =

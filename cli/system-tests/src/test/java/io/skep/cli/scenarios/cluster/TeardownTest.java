@@ -8,12 +8,14 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a destroy skips when it deletes every machine of a swarm, and what it keeps. */
+@Tag("long")
 class TeardownTest {
     private static final String SERVICES = """
             service "web" { image = "web:1" }

@@ -15,11 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the command line with the simulated driver. All of skep's modules are real; only the machines are simulated.
  */
+@Tag("long")
 class SimulatedCommandsTest extends CommandFixture {
 
     private static final String FULL_CLUSTER = """

@@ -8,6 +8,7 @@ import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests services against what Docker Engine 29 does differently. */
+@Tag("long")
 class CurrentEngineTest {
 
     private static final String WEB = """

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies that an engine change that cannot succeed is refused before any node is drained, or is rolled back on the
  * first node.
  */
+@Tag("long")
 class EnginePreflightTest extends FleetFixture {
 
     private static final String DAEMON_JSON = "/etc/docker/daemon.json";

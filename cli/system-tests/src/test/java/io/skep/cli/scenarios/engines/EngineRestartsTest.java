@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies that a plan predicts an engine restart for exactly the settings that cause one. The two can diverge, because
  * the module that drains nodes cannot see the module that configures engines.
  */
+@Tag("long")
 class EngineRestartsTest {
 
     private static final String TOPOLOGY = """

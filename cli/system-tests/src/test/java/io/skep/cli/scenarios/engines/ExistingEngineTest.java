@@ -9,6 +9,7 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.warning.EngineWarnings;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies that the first plan for an engine that skep did not install shows every restart and every setting that will
  * be overwritten.
  */
+@Tag("long")
 class ExistingEngineTest extends FleetFixture {
 
     private static final String RESTART = "Engines restarted without a drain";

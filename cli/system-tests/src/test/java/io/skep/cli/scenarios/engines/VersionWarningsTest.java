@@ -7,12 +7,14 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.warning.EngineWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which notes on engine versions a plan lists. The fleet starts with 27.5. */
+@Tag("long")
 class VersionWarningsTest {
 
     private static final String VAULT = "network \"vault\" { encrypted = true }\n";

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that a host changes between the drivers generic and provider in place, if its machine stays the same. */
+@Tag("long")
 class ChangedDriverTest extends ProviderVmsFixture {
 
     private static final String PROVIDER =

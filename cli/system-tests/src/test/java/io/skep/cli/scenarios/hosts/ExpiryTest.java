@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code expires_after}, and the commands that run in many workspaces. */
+@Tag("long")
 class ExpiryTest extends CommandFixture {
 
     private static final String TOPOLOGY = """

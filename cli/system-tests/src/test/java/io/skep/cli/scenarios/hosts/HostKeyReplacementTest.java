@@ -41,12 +41,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the replacement of a host key that containers can read, on simulated hosts that verify keys as SSH does. */
+@Tag("long")
 class HostKeyReplacementTest {
     private static final String FIRST_MACHINE = "simulated-1";
 

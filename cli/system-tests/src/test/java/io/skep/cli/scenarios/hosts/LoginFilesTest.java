@@ -11,9 +11,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that no plan takes away the key file that running machines admit. The hosts name it by its path alone. */
+@Tag("long")
 class LoginFilesTest extends ProviderVmsFixture {
 
     private String file(String name, String content) {

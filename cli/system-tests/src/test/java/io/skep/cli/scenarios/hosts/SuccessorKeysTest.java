@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies how the host key of a VM's successor gets known, for hosts that trust a known_hosts file. */
+@Tag("long")
 class SuccessorKeysTest extends ProviderVmsFixture {
 
     private static final String KNOWN_HOSTS = "known_hosts = \"known_hosts\"";

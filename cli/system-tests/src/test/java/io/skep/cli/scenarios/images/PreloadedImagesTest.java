@@ -8,11 +8,13 @@ import io.skep.cli.warning.CommandWarnings;
 import io.skep.plans.testing.ExpectedWarnings;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that skep neither queries nor resolves a registry for an image that the topology preloads. */
+@Tag("long")
 class PreloadedImagesTest extends PreloadFixture {
     @Test
     void a_first_apply_asks_no_registry_although_the_archive_is_built_after_the_plan() throws Exception {

@@ -9,11 +9,13 @@ import io.skep.plans.warning.PlanWarnings;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which image a service gets in a partial plan, a saved plan, a replacement or a retry. */
+@Tag("long")
 class PreloadedRolloutsTest extends PreloadFixture {
     private static final String OTHER_DIGEST = "sha256:" + "2".repeat(64);
 

@@ -6,10 +6,12 @@ import io.skep.cli.scenarios.harness.Fleet;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what {@code skep/haproxy} and {@code skep/nfs} plan. Tests on real hosts run them with their programs. */
+@Tag("long")
 class HostModulesTest {
 
     private static final String CONFIG = "module.balancer.file.config[\"m\"]";

@@ -6,12 +6,14 @@ import io.skep.cli.scenarios.harness.Fleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests mistakes with {@code count} and {@code for_each}. */
+@Tag("long")
 class InstancesTest {
 
     @TempDir

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs real local hooks around the events of a simulated swarm. Each hook appends a line to a file. */
+@Tag("long")
 class HooksTest extends CommandFixture {
 
     private static final String TOPOLOGY = """

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is lost for good goes last, unless its successor needs something that it holds. */
+@Tag("long")
 class LossesLastTest extends FleetFixture {
 
     private static final String MANAGER = """

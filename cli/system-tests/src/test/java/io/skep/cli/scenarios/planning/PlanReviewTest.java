@@ -18,12 +18,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep show -html} and {@code -markdown}, and the example pipelines that use them. */
+@Tag("long")
 class PlanReviewTest extends CommandFixture {
 
     private static final String CANARY = "canary-5f1c9e";

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Providers' resources that name hosts take the hosts' cloud IDs, and follow each host through its replacement. */
+@Tag("long")
 class AroundHostsTest {
     private static final String FLEET = """
             variable "workers" { default = "a,b,c" }

@@ -10,10 +10,12 @@ import io.skep.plans.warning.ProviderWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A reference gives what the plan knows, and a value means the same whether it was typed or computed. */
+@Tag("long")
 class PlannedValuesTest {
     private static final String HOST = """
             host "a" {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code prevent_destroy} covers every instance of a block that still exists, and nothing else (guarantee 20). */
+@Tag("long")
 class PreventDestroyTest {
     private static final String PROTECTED = "lifecycle { prevent_destroy = true }";
     private static final String REFUSED = "Resource cannot be destroyed";

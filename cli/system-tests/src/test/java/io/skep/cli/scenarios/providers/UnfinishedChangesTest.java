@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed change leaves in the state, and what the advice then repeats. */
+@Tag("long")
 class UnfinishedChangesTest {
     private static final String CREATE_FIRST = "lifecycle { create_before_destroy = true }";
     private static final String PAGE = object("page", "old", CREATE_FIRST)

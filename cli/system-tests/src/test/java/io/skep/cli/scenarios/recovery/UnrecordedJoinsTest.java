@@ -8,12 +8,14 @@ import io.skep.cli.scenarios.harness.TopologyShape;
 import io.skep.cli.simulation.SimulationHarness;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests an apply that is killed after a host joins the swarm but before the join is recorded in the state, followed by
  * an apply of a different topology.
  */
+@Tag("long")
 class UnrecordedJoinsTest {
 
     private static final String THREE_MANAGERS = "alpha=manager bravo=manager charlie=manager ";

@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guarantee 23: one careless command can be undone. {@code RandomBackupsTest} checks it on a real host. */
+@Tag("long")
 class WayBackTest extends FleetFixture {
 
     private static final String HOSTS = """

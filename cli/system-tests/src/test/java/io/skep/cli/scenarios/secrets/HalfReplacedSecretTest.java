@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that a secret can be removed from the topology after its replacement failed, whichever request failed. */
+@Tag("long")
 class HalfReplacedSecretTest {
     private static final String HOST = """
             host "m" {

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how {@code skep/caddy} finds its host and its services, and what is said of a site that cannot work. */
+@Tag("long")
 class CaddySitesTest {
     private static final String SHOP = "stack.shop.services.web";
 

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how skep reports a failed service rollout, and how a plan warns of one that cannot proceed. */
+@Tag("long")
 class FailedRolloutTest {
     private static final String SERVICE_WITH_SECRET = """
         secret "password" { value = sensitive(file("password")) }

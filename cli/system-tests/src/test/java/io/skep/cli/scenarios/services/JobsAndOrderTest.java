@@ -7,6 +7,7 @@ import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that dependencies order changes without spreading replacements, and that jobs hold back what waits for them. */
+@Tag("long")
 class JobsAndOrderTest {
 
     private static final String STACK = "stack \"shop\" { compose = \"compose.yaml\" }";

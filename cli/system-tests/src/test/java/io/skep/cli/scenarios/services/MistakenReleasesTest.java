@@ -9,6 +9,7 @@ import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what skep says and refuses when a stack's release cannot do what its author expects. */
+@Tag("long")
 class MistakenReleasesTest {
     private static final String ROLLBACK = "update { failure_action = \"rollback\" }";
     private static final String SENSITIVE = "sensitive = [\"PASS\"]";

@@ -14,12 +14,14 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests changes to networks that services are attached to. */
+@Tag("long")
 class NetworksTest extends CommandFixture {
 
     private static final String TOPOLOGY = """

@@ -6,6 +6,7 @@ import io.skep.cli.scenarios.harness.Fleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests how a stack gets a new release: by its defaults for updates, and by following a tag. */
+@Tag("long")
 class StackReleasesTest {
     private static final String SAFE_UPDATES = "update { order = \"start-first\"  failure_action = \"rollback\" }";
     private static final String FIRST = "sha256:" + "1".repeat(64);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests a stack's {@code name}, and the fields of its services that it leaves to other tools. */
+@Tag("long")
 class StacksBesideOtherToolsTest {
     private static final String IMAGE = "/TaskTemplate/ContainerSpec/Image";
     private static final String REPLICAS = "/Mode/Replicated/Replicas";

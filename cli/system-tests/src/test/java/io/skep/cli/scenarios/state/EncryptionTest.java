@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the encryption of states and saved plans from the command line. */
+@Tag("long")
 class EncryptionTest extends FakeFleetFixture {
     private static final String TOPOLOGY = "skep { name = \"shop\" }\nthing \"a\" { color = \"canary\" }\n";
     private static final String PASSPHRASE_VARIABLE = "SKEP_STATE_PASSPHRASE";

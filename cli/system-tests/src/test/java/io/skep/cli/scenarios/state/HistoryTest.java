@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code skep history}. {@link SignalsTest} covers runs that are still running, interrupted or killed. */
+@Tag("long")
 class HistoryTest extends FakeFleetFixture {
 
     private static final String THINGS = """

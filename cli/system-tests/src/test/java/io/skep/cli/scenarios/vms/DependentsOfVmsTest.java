@@ -6,11 +6,13 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that what serves a node changes in that node's turn, and what the plan says if it cannot. */
+@Tag("long")
 class DependentsOfVmsTest extends ProviderVmsFixture {
 
     private static final String NAMES = "toset([\"alpha\", \"bravo\", \"charlie\", \"delta\", \"echo\"])";

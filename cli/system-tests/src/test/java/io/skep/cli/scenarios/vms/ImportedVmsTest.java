@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies the plan that takes over a running swarm whose VMs are in the state. */
+@Tag("long")
 class ImportedVmsTest extends ProviderVmsFixture {
 
     private static final String HOST_IMPORTS = """

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that every change to a provider's VM that is a host passes through the disruption rules, or is refused. */
+@Tag("long")
 class ProviderVmsTest extends ProviderVmsFixture {
 
     @Test

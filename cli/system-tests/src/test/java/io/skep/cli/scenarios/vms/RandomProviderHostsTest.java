@@ -20,11 +20,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies random edits to a {@link RandomVmTopology}, fails or kills a step, and watches which nodes can serve. */
+@Tag("long")
 class RandomProviderHostsTest {
 
     static LongStream seeds() {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies a rolling replacement in which records refer to the VMs and not to the hosts, as they do in a Terraform configuration. */
+@Tag("long")
 class RecordsOfVmsTest extends ProviderVmsFixture {
 
     private static final String RECORDS = """

@@ -3,9 +3,11 @@ package io.skep.cli.scenarios.vms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies what ties the swarm itself to a provider: an address that a node advertises, and the Docker provider's objects. */
+@Tag("long")
 class SwarmOnProviderVmsTest extends ProviderVmsFixture {
 
     @Override

@@ -3,12 +3,14 @@ package io.skep.cli.scenarios.vms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Verifies machines of several resources, in Linode's shape. An instance is empty, its disk holds the image and so is the simulated
  * machine, and a config refers to both.
  */
+@Tag("long")
 class VmPartsTest extends ProviderVmsFixture {
 
     private static final String PARTS = "parts = [each.value, fake_record.config[each.key]]";

@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the backup timers of declared volumes, {@code skep volume} and the volumes' health. */
+@Tag("long")
 class BackupsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

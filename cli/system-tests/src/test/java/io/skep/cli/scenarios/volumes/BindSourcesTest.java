@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a plan says about bind sources, and how it orders services and the settings that provide them. */
+@Tag("long")
 class BindSourcesTest {
     private static final String WARNING = "Bind sources may be missing";
 

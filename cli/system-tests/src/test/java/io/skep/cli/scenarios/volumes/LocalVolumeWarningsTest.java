@@ -7,12 +7,14 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.warning.ServiceWarnings;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that every operation that separates a service from its data in a local volume warns first. */
+@Tag("long")
 class LocalVolumeWarningsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ways in which services mount declared volumes, on three simulated hosts. */
+@Tag("long")
 class VolumeMountsTest extends FleetFixture {
 
     private static final String HOSTS = """

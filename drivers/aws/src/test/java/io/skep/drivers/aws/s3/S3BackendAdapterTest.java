@@ -7,7 +7,9 @@ import io.skep.plans.core.store.BackendContract;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class S3BackendAdapterTest extends BackendContract {
     private StrictBucket bucket;
 
