@@ -7,6 +7,8 @@ import io.skep.plans.core.plan.PendingOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +83,13 @@ public final class PlanningOptions {
     private boolean forgetUnreachable;
 
     @Option(
+            names = "--lost",
+            paramLabel = "HOST",
+            description =
+                    "Give up this host, which does not answer, and restore its volumes from their backups. Repeatable.")
+    private final List<String> lostHosts = new ArrayList<>();
+
+    @Option(
             names = "--erase-volumes",
             description =
                     "Erase the declared volumes that are destroyed or replaced, without an old copy or a last backup.")
@@ -101,6 +110,7 @@ public final class PlanningOptions {
                 || !replaces.isEmpty()
                 || refreshOnly
                 || forgetUnreachable
+                || !lostHosts.isEmpty()
                 || eraseVolumes;
     }
 
@@ -131,7 +141,24 @@ public final class PlanningOptions {
             throw new UserError("-refresh-only and -destroy are mutually exclusive. Specify only one of them.");
         }
         Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.NORMAL;
-        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, eraseVolumes);
+        return new PlanOptions(
+                targets,
+                excludes,
+                replaces,
+                mode,
+                forgetUnreachable,
+                refresh,
+                eraseVolumes,
+                lostHosts.stream().map(PlanningOptions::parseLostHost).toList());
+    }
+
+    private static Address parseLostHost(String name) {
+        try {
+            return Address.parseReference(Kinds.HOST, name);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(
+                    "-lost takes the name of a host, such as bravo or host.bravo, but got \"" + name + "\".");
+        }
     }
 
     /**
@@ -168,6 +195,7 @@ public final class PlanningOptions {
         if (forgetUnreachable) {
             args.add("-forget-unreachable");
         }
+        lostHosts.forEach(host -> args.add("-lost=" + host));
         if (eraseVolumes) {
             args.add("-erase-volumes");
         }

@@ -105,6 +105,11 @@ public interface PlanContext {
         return false;
     }
 
+    /** Returns whether {@code -lost} names a host: it does not answer, and the user gives up what is on it. */
+    default boolean isLost(Address host) {
+        return false;
+    }
+
     /** Returns whether the topology includes a Terraform root module, by {@code terraform_files}. */
     default boolean readsTerraformFiles() {
         return false;

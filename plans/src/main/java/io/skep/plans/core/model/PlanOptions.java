@@ -1,6 +1,7 @@
 package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param refresh whether to refresh before planning; if not, the plan trusts the state, and apply rejects it if the state
  *     was wrong
  * @param eraseVolumes whether a declared volume that is destroyed leaves neither an old copy nor a last backup
+ * @param lostHosts the hosts that do not answer, and that the user gives up with {@code -lost}
  */
 public record PlanOptions(
         List<String> targets,
@@ -23,7 +25,8 @@ public record PlanOptions(
         Mode mode,
         boolean forgetUnreachable,
         boolean refresh,
-        boolean eraseVolumes) {
+        boolean eraseVolumes,
+        List<Address> lostHosts) {
 
     /** The planning mode. */
     public enum Mode {
@@ -48,9 +51,10 @@ public record PlanOptions(
         targets = List.copyOf(targets);
         excludes = List.copyOf(excludes);
         replaces = List.copyOf(replaces);
+        lostHosts = lostHosts.stream().distinct().sorted().toList();
     }
 
-    /** Creates options without {@code -erase-volumes}, so that a destroyed volume's data can still be restored. */
+    /** Creates options that give up no data: without {@code -erase-volumes} and {@code -lost}. */
     public PlanOptions(
             List<String> targets,
             List<String> excludes,
@@ -58,7 +62,7 @@ public record PlanOptions(
             Mode mode,
             boolean forgetUnreachable,
             boolean refresh) {
-        this(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ false);
+        this(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ false, List.of());
     }
 
     /** Creates the options of a plan that is limited to the given targets. */
@@ -80,7 +84,13 @@ public record PlanOptions(
 
     /** Returns a copy with {@code -erase-volumes} set. */
     public PlanOptions erasingVolumes() {
-        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true);
+        return new PlanOptions(
+                targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true, lostHosts);
+    }
+
+    /** Returns a copy with {@code -lost} set for these hosts. */
+    public PlanOptions withLostHosts(List<Address> hosts) {
+        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, eraseVolumes, hosts);
     }
 
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */

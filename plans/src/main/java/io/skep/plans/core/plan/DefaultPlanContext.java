@@ -100,6 +100,11 @@ final class DefaultPlanContext implements PlanContext {
         return inputs.options().eraseVolumes();
     }
 
+    @Override
+    public boolean isLost(Address host) {
+        return inputs.options().lostHosts().contains(host);
+    }
+
     private SortedSet<Address> computeDesiredAddresses(String kind) {
         TreeSet<Address> all = new TreeSet<>(addresses(kind));
         all.removeIf(address -> !existsAfterApply(address));

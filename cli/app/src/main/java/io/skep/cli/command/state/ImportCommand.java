@@ -45,7 +45,7 @@ public final class ImportCommand extends TopologyCommand {
         if (options.planning().hasPlanShapingOptions()) {
             throw new UserError(
                     "`skep import` imports only the given resource. It cannot be combined with -target, -exclude,"
-                            + " -replace, -refresh-only, -forget-unreachable or -erase-volumes.");
+                            + " -replace, -refresh-only, -forget-unreachable, -lost or -erase-volumes.");
         }
         Address target = parseAddress();
         if (Kinds.isPassive(target.kind())) {

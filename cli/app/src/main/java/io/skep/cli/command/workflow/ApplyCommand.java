@@ -70,7 +70,7 @@ public final class ApplyCommand extends TopologyCommand {
     private ExitCode applySaved(CommandSession session, Path planFile) throws InterruptedException {
         if (destroy || options.planning().hasPlanShapingOptions()) {
             throw new UserError(
-                    "-target, -exclude, -replace, -refresh-only, -forget-unreachable, -erase-volumes and -destroy"
+                    "-target, -exclude, -replace, -refresh-only, -forget-unreachable, -lost, -erase-volumes and -destroy"
                             + " cannot be used with a saved plan, which is applied as is."
                             + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
