@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# outage.sh [ROW...]: work on three generic managers, of which one does not answer. The rows are listed in $rows.
+# RUNS=3 prints the median of three releases, and FAULTS=freeze measures only that kind of silence.
+# shellcheck source=bench/lab.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
+rows=(release)
+
+run() { "$skep" -chdir="$work/cluster" "$@"; }
+
+machine() { docker ps -aq --filter "name=bench-$$-$1\$"; }
+
+# row WORK OURS THEIRS TARGET
+row() {
+    awk -v work="$1" -v ours="$2" -v theirs="$3" -v target="$4" \
+        'BEGIN { printf "| %s | %.1f | %.1f | %.2f | %s |\n", work, ours, theirs, ours / theirs, target }'
+}
+
+# create_cluster: creates the lab hosts p0 to p2, and a topology that has them as generic managers. Applies nothing.
+create_cluster() {
+    create_hosts 3 "with_engine = true"
+    rm -rf "$work/cluster"
+    mkdir "$work/cluster"
+    cat >"$work/cluster/main.hcl" <<END
+locals { addresses = $(address_list) }
+host "p" {
+  count = 3
+  name  = "p\${count.index}"
+  driver "generic" {
+    address     = local.addresses[count.index]
+    key         = "$work/hosts/.skep/keys/lab_ed25519"
+    known_hosts = "$work/hosts/.skep/known_hosts"
+  }
+  engine { preload = ["$image"] }
+  swarm { role = "manager" }
+}
+swarm {}
+END
+}
+
+# await_nodes STATE COUNT: waits until p1 lists so many nodes as "Ready" or "Down".
+await_nodes() {
+    local deadline=$((SECONDS + 180))
+    until [ "$(on -n p1 "docker node ls --format '{{.Status}}'" 2>/dev/null | grep -c "$1")" = "$2" ]; do
+        [ "$SECONDS" -lt "$deadline" ] || fail "p1 did not list $2 nodes as $1 within three minutes"
+        sleep 1
+    done
+}
+
+# silence FAULT: makes p0 silent, which is the manager that skep tries first, and waits until the swarm has noticed.
+silence() {
+    case $1 in
+    kill) quietly docker kill "$(machine p0)" ;;
+    freeze) quietly docker pause "$(machine p0)" ;;
+    drop) quietly docker exec "$(machine p0)" iptables -I INPUT ! -i lo -j DROP ;;
+    *) fail "FAULTS takes kill, freeze and drop, not $1" ;;
+    esac
+    await_nodes Down 1
+    await_nodes Ready 2
+}
+
+# revive FAULT: undoes "silence".
+revive() {
+    case $1 in
+    kill) quietly docker start "$(machine p0)" ;;
+    freeze) quietly docker unpause "$(machine p0)" ;;
+    drop) quietly docker exec "$(machine p0)" iptables -D INPUT ! -i lo -j DROP ;;
+    esac
+    await_nodes Ready 3
+}
+
+# time_releases NAME: prints the median time of RUNS releases.
+time_releases() {
+    local round times=()
+    for ((round = 1; round <= ${RUNS:-1}; round++)); do
+        times+=("$(seconds run apply -auto-approve -var "release=$1-$round")") || exit
+    done
+    median "${times[@]}"
+}
+
+release() {
+    local fault all_up silent
+    create_cluster
+    cat >"$work/cluster/web.hcl" <<'END'
+variable "release" { default = "first" }
+service "web" {
+  image         = "web:1"
+  resolve_image = "never"
+  args          = ["sh", "-c", "trap 'exit 0' TERM; sleep 1000 & wait"]
+  env           = { RELEASE = var.release }
+  replicas      = 2
+}
+END
+    quietly run apply -auto-approve
+    all_up=$(time_releases up)
+    for fault in ${FAULTS:-drop freeze kill}; do
+        silence "$fault"
+        silent=$(time_releases "$fault")
+        row "A release with a silent host ($fault)" "$silent" "$all_up" 1.3
+        revive "$fault"
+    done
+    destroy_hosts
+}
+
+[ $# -gt 0 ] || set -- "${rows[@]}"
+echo "| Work | skep | Baseline | Ratio | Target |"
+echo "|---|--:|--:|--:|--:|"
+for name in "$@"; do
+    case $name in
+    release) release ;;
+    *) fail "run outage.sh with any of: ${rows[*]}" ;;
+    esac
+done
