@@ -5,6 +5,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -45,6 +46,14 @@ public interface ReadContext {
      * read.
      */
     Observed observed(Address address);
+
+    /**
+     * Returns whether the machine of a host in the state did not answer the refresh. During a refresh, this is known
+     * once the host's engine has been read.
+     */
+    default boolean isSilent(Address host) {
+        return Silence.reason(observed(host)).isPresent();
+    }
 
     /**
      * Returns whether a resource is known to be slated for removal: during planning, because the topology omits it; in

@@ -1,6 +1,7 @@
 package io.skep.cli.simulation;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -66,7 +67,7 @@ final class HostFaults implements Fate {
             fleet.swarms().forEach(FakeSwarm::changeLeader);
         }
         if (shouldInject("cut")) {
-            throw new RemoteException(host + ": the connection was dropped (a simulated fault)", true);
+            throw new NoAnswerException(host + ": the connection was dropped (a simulated fault)");
         }
         if (!READ_OPERATIONS.contains(operation.split(" ", 2)[0]) && shouldInject("fail")) {
             throw new RemoteException(host + ": " + operation + " failed (a simulated fault)", false);

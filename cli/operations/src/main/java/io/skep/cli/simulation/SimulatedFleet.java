@@ -7,6 +7,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -381,10 +382,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         Instant now = clock.now();
         unreachableHosts.values().removeIf(host -> host.checkReachable(now));
         SimulatedMachine machine = machines.findByNumber(machineNumber)
-                .orElseThrow(() -> new RemoteException(name + ": no route to host", true));
+                .orElseThrow(() -> new NoAnswerException(name + ": no route to host"));
         SimulatedHost host = host(machine);
         if (now.isBefore(machine.bootedAt()) || !host.checkReachable(now)) {
-            throw new RemoteException(name + ": connection timed out", true);
+            throw new NoAnswerException(name + ": connection timed out");
         }
         return host;
     }
@@ -418,7 +419,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                 && machines.findByNumber(machineNumber)
                         .filter(machine -> machine.moves() > 0)
                         .isPresent()) {
-            throw new RemoteException(name + ": no route to host", true);
+            throw new NoAnswerException(name + ": no route to host");
         }
         SimulatedEndpoint.authenticate(
                 name,

@@ -24,6 +24,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -227,7 +228,7 @@ final class StalePlanCheck {
         Entries stored = Optional.ofNullable(state.resources().get(address))
                 .map(ResourceState::spec)
                 .orElse(Entries.NONE);
-        Observed found = observed.getOrDefault(address, new Observed.Absent());
+        Observed found = Silence.without(address, observed.getOrDefault(address, new Observed.Absent()));
         return found instanceof Observed.Present(Entries values, Entries outputs)
                 ? new Observed.Present(SecretMasking.mask(values, desired, stored), outputs)
                 : found;

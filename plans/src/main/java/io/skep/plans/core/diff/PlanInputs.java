@@ -10,7 +10,9 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Map;
@@ -85,6 +87,17 @@ public record PlanInputs(
         return mask(observed.getOrDefault(address, new Observed.Absent()), address, spec);
     }
 
+    /** Returns the hosts whose machines did not answer the refresh, each with the reason. */
+    public SortedMap<Address, String> silentHosts() {
+        SortedMap<Address, String> silent = new TreeMap<>();
+        observed.forEach((address, found) -> {
+            if (address.is(Kinds.HOST)) {
+                Silence.reason(found).ifPresent(reason -> silent.put(address, reason));
+            }
+        });
+        return silent;
+    }
+
     /** Returns a copy in which the given, more fully resolved specs replace the desired ones. */
     public PlanInputs withDesiredSpecs(Map<Address, Entries> specs) {
         TreeMap<Address, Resource> resolved = new TreeMap<>(desired);
@@ -93,7 +106,7 @@ public record PlanInputs(
     }
 
     private Observed mask(Observed found, Address address, Entries spec) {
-        return found instanceof Observed.Present(Entries values, Entries outputs)
+        return Silence.without(address, found) instanceof Observed.Present(Entries values, Entries outputs)
                 ? new Observed.Present(SecretMasking.mask(values, spec, storedSpec(address)), outputs)
                 : found;
     }

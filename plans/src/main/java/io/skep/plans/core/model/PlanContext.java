@@ -87,6 +87,14 @@ public interface PlanContext {
     /** Returns the observed state of a resource, or {@link Observed.Absent} if it was not refreshed. */
     Observed observed(Address address);
 
+    /**
+     * Returns the hosts in the state whose machines did not answer the refresh, including those that the plan destroys
+     * or replaces.
+     */
+    default SortedSet<Address> silentHosts() {
+        return Collections.emptySortedSet();
+    }
+
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 

@@ -40,6 +40,7 @@ final class DefaultPlanContext implements PlanContext {
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
+    private final SortedSet<Address> silentHosts;
     private final List<Record> surveys;
     private final Decisions decisions;
     private final boolean readsTerraformFiles;
@@ -65,6 +66,8 @@ final class DefaultPlanContext implements PlanContext {
         this.specs = specs;
         this.changes = new HashMap<>(changes);
         this.addresses = inputs.addresses();
+        this.silentHosts = Collections.unmodifiableSortedSet(
+                new TreeSet<>(inputs.silentHosts().keySet()));
     }
 
     @Override
@@ -143,6 +146,11 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public Observed observed(Address address) {
         return inputs.observed(address);
+    }
+
+    @Override
+    public SortedSet<Address> silentHosts() {
+        return silentHosts;
     }
 
     @Override

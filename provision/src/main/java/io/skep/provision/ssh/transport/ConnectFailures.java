@@ -1,6 +1,7 @@
 package io.skep.provision.ssh.transport;
 
 import io.skep.plans.core.runtime.FailureMessage;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
@@ -35,7 +36,10 @@ final class ConnectFailures {
 
     /** Returns the error for a failed attempt. {@code target} has the form {@code bravo (10.0.0.2:22)}. */
     static RemoteException toRemoteException(String target, IOException failure) {
-        return new RemoteException("cannot reach " + target + ": " + describe(failure), isRetryable(failure), failure);
+        String message = "cannot reach " + target + ": " + describe(failure);
+        return isRetryable(failure)
+                ? new NoAnswerException(message, failure)
+                : new RemoteException(message, /* retryable= */ false, failure);
     }
 
     private static String describe(IOException failure) {

@@ -2,6 +2,7 @@ package io.skep.provision.ssh.transport;
 
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import java.io.IOException;
@@ -49,10 +50,9 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
             throw channelFailure(jump, e);
         } catch (IOException | IllegalStateException e) {
             link.close();
-            throw new RemoteException(
+            throw new NoAnswerException(
                     "cannot reach " + describeRoute() + ": the connection to " + jump.name() + " was lost: "
                             + e.getMessage(),
-                    true,
                     e);
         }
     }
@@ -84,7 +84,10 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
                 jump.name() + " cannot open a channel to it: " + e.getMessage();
         };
         boolean retryable = e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
-        return new RemoteException("cannot reach " + describeRoute() + ": " + reason, retryable, e);
+        String message = "cannot reach " + describeRoute() + ": " + reason;
+        return e.getReason() == OpenFailException.Reason.CONNECT_FAILED
+                ? new NoAnswerException(message, e)
+                : new RemoteException(message, retryable, e);
     }
 
     private static String describeHost(String name, Endpoint endpoint) {

@@ -1,0 +1,72 @@
+package io.skep.plans.core.refresh;
+
+import io.skep.plans.apply.Hosts;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.runtime.FailureMessage;
+import io.skep.plans.core.state.State;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.NoAnswerException;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The connections of one refresh. When a host does not answer, this notes its {@link Silence} among the observations, and
+ * the refresh does not try that host again. Thread-safe if the map is.
+ */
+record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) implements Hosts {
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        Optional<String> silence = Optional.ofNullable(observed.get(host)).flatMap(Silence::reason);
+        if (silence.isPresent()) {
+            throw new NoAnswerException(silence.get());
+        }
+        try {
+            return hosts.connectReadOnly(host, outputs);
+        } catch (RemoteException failure) {
+            if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(host)) {
+                noteSilence(host, FailureMessage.of(failure));
+            }
+            throw failure;
+        }
+    }
+
+    /** A host that has not been observed yet is being read by its driver, which may try other addresses than its own. */
+    private void noteSilence(Address host, String reason) {
+        observed.computeIfPresent(
+                host, (_, found) -> found instanceof Observed.Present present ? Silence.noted(present, reason) : found);
+    }
+
+    /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */
+    private boolean hasAnsweredBefore(Address host) {
+        return state.resource(host).filter(SilenceWatch::wasCompleted).isPresent()
+                && state.resources().values().stream()
+                        .anyMatch(stored -> isPartOf(host, stored) && wasCompleted(stored));
+    }
+
+    private static boolean isPartOf(Address host, ResourceState stored) {
+        Address address = stored.address();
+        return stored.dependencies().contains(host)
+                && !Kinds.isFromProvider(address.kind())
+                && address.name().equals(host.name())
+                && address.module().equals(host.module())
+                && (host.key().isEmpty() || address.key().equals(host.key()));
+    }
+
+    private static boolean wasCompleted(ResourceState stored) {
+        return stored.status() != ResourceStatus.CREATING;
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return hosts.connect(host, outputs);
+    }
+}
