@@ -10,12 +10,14 @@ import java.util.stream.Collectors;
 
 /**
  * Answers the actions of {@code volume.sh} as a simulated host. A volume's data is the one file {@link #dataFile}, which no task
- * writes. A restic repository is not simulated, so nothing can be restored.
+ * writes.
  *
  * @param files the host's files
  * @param peers returns the files of the host at an address, if it can be reached
+ * @param snapshots returns the data of the snapshot with an ID
  */
-public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peers) {
+public record SimulatedVolumes(
+        Disk files, Function<String, Optional<Disk>> peers, Function<String, Optional<String>> snapshots) {
 
     private static final long FREE_BYTES = 50_000_000_000L;
     private static final String ROOT = "/var/lib/docker/volumes/";
@@ -42,7 +44,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return ROOT + name + "/unkept";
     }
 
-    /** Returns the path of the file that names a volume's series of snapshots. Simulated volumes have none unless it is written. */
+    /** Returns the path of the file that names a volume's series of snapshots. */
     public static String seriesFile(String name) {
         return ROOT + name + "/skep-series";
     }
@@ -53,6 +55,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
 
     private static String marker(String name) {
         return ROOT + name + "/skep-copy";
+    }
+
+    /** Returns a volume's data, if this host has a complete copy. */
+    public Optional<String> completeCopy(String name) {
+        return files.read(marker(name)).flatMap(_ -> files.read(dataFile(name)));
     }
 
     /**
@@ -69,7 +76,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         String action = words.get(1);
         if (files.isFull() && Set.of("receive", "restore", "retire", "revive").contains(action)) {
             return Optional.of(new CommandResult(1, "", "No space left on device\n"));
-        } else if (action.equals("restore")) {
+        } else if (action.equals("restore") && snapshots.apply(words.get(4)).isEmpty()) {
             return Optional.of(new CommandResult(1, "", "a simulated host has no snapshots\n"));
         }
         if (Set.of("idle", "revive", "rename_old", "erase_old").contains(action)
@@ -109,6 +116,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                 String old = retire(name);
                 renameOldCopy(arguments.getFirst(), name);
                 files.write(marker(name), Optional.of(arguments.get(1)));
+                setSeries(name, arguments.get(2));
                 return old;
             }
             case "rename_old" -> renameOldCopy(arguments.getFirst(), name);
@@ -117,7 +125,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
             case "read", "measure" -> {
                 return describe(name, action.equals("measure"));
             }
+            case "restore" -> files.write(incoming, snapshots.apply(arguments.getFirst()));
             case "mark" -> {
+                if (files.read(marker(name)).isEmpty() && arguments.size() > 1) {
+                    setSeries(name, arguments.get(1));
+                }
                 files.write(dataFile(name), files.read(dataFile(name)).or(() -> Optional.of("")));
                 files.write(marker(name), Optional.of(arguments.getFirst()));
             }
@@ -138,6 +150,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                 files.write(dataFile(name), files.read(incoming));
                 files.write(run + "/committed", files.read(incoming));
                 files.write(marker(name), Optional.of(arguments.getFirst()));
+                setSeries(name, arguments.get(1));
                 files.write(incoming, Optional.empty());
                 return old;
             }
@@ -156,6 +169,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
         }
         return "";
+    }
+
+    /** An empty argument arrives in quotes, and means that the volume has no series. */
+    private void setSeries(String name, String argument) {
+        files.write(seriesFile(name), Optional.of(argument).filter(series -> series.matches("\\d+")));
     }
 
     private String describe(String name, boolean measure) {
@@ -246,6 +264,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     }
 
     private void remove(String name) {
+        files.write(seriesFile(name), Optional.empty());
         files.write(marker(name), Optional.empty());
         files.write(dataFile(name), Optional.empty());
     }

@@ -136,11 +136,13 @@ public final class FakeMember {
 
     /**
      * Simulates an engine restart. A manager of an autolocked swarm then needs the unlock key that was valid when it
-     * stopped.
+     * stopped. A node that the swarm has removed still believes in its membership, and waits for a session without end.
      */
     void restart() {
         FakeSwarm currentSwarm = swarm;
-        if (currentSwarm != null && state.equals("active") && currentSwarm.isManager(nodeId)) {
+        if (currentSwarm != null && state.equals("active") && !currentSwarm.hasNode(nodeId)) {
+            setStateAndError("pending", "");
+        } else if (currentSwarm != null && state.equals("active") && currentSwarm.isManager(nodeId)) {
             unlockKey = currentSwarm.unlockKey();
             if (!unlockKey.isEmpty()) {
                 setStateAndError(

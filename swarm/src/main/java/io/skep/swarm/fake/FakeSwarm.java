@@ -285,6 +285,10 @@ public final class FakeSwarm {
         return networks.findIngress();
     }
 
+    synchronized boolean hasNode(String nodeId) {
+        return store.findById("nodes", nodeId).isPresent();
+    }
+
     /** Returns whether the node is one of the swarm's managers. */
     public synchronized boolean isManager(String nodeId) {
         return store.find("nodes", nodeId).filter(FakeRaft::isManager).isPresent();

@@ -136,10 +136,12 @@ final class SimulatedConnection implements Connection {
         }
         return fleet.volumesOf(host)
                 .respond(command)
+                .or(() -> fleet.repositories().respond(command))
                 .or(() -> host.computer().respond(command, fleet.kinds()))
-                .map(fleet::applyPortBlocks)
+                .map(fleet.links()::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
-                .or(() -> LatencyProbe.simulate(command, address -> fleet.roundTrip(hostName, address)))
+                .or(() ->
+                        LatencyProbe.simulate(command, address -> fleet.links().roundTrip(hostName, address)))
                 .or(() -> host.engine()
                         .directory()
                         .respond(command, host.computer()::readFile, host.computer()::writeFile))

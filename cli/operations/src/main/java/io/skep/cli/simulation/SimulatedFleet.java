@@ -5,7 +5,6 @@ import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.model.ResourceType;
-import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
@@ -15,7 +14,6 @@ import io.skep.plans.simulated.Fate;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.ProvisionTypes;
-import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.data.SimulatedVolumes;
@@ -31,7 +29,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,8 +44,6 @@ import java.util.function.Supplier;
  * <p>Operations take no time, except for waits on the given clock. Thread-safe.
  */
 public class SimulatedFleet implements Hosts, AutoCloseable {
-    private static final Duration LAN_ROUND_TRIP = Duration.ofNanos(400_000);
-
     private static final String COMPUTER_KEY_PREFIX = "computer/";
     private static final String RUN_NUMBER_KEY = "turn";
     private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
@@ -64,8 +59,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     private final Supplier<SimulatedMachines> machinesSupplier = this::machines;
     private final SortedMap<Integer, SimulatedHost> hosts = new TreeMap<>();
     private final Map<Integer, SimulatedHost> unreachableHosts = new ConcurrentHashMap<>();
-    private final Set<String> blockedAddresses = ConcurrentHashMap.newKeySet();
-    private final Map<String, Duration> delays = new ConcurrentHashMap<>();
+    private final SimulatedLinks links;
+    private final SimulatedRepositories repositories = new SimulatedRepositories();
     private final Map<Integer, HostFaults> faultsByMachineNumber = new ConcurrentHashMap<>();
     private final int runNumber;
 
@@ -84,6 +79,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         this.swarms = new FakeSwarms(storedEntries, store);
         this.machines =
                 new SimulatedMachines(storedEntries, store, clock::now, faultInjector, this::onMachineDestroyed);
+        this.links = new SimulatedLinks(machines);
         machines.onPowerChange(this::onPowerChange);
         for (SimulatedMachine machine : machines.all()) {
             Optional.ofNullable(storedEntries.get(COMPUTER_KEY_PREFIX + machine.number()))
@@ -216,6 +212,19 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         unreachableHosts.put(host.machine().number(), host);
     }
 
+    /** Ends a host's outage now. A host that was rebooting starts with its files, and a host that was cut off goes on. */
+    public synchronized void bringBack(String name) {
+        host(machine(name)).checkReachable(Instant.MAX);
+    }
+
+    /**
+     * Runs a host's backup timer for a volume, even if skep cannot reach the host. Returns the snapshot's ID, or empty if
+     * the host has no such timer or no complete copy.
+     */
+    public Optional<String> runBackupTimer(String name, String volume) {
+        return repositories.backUp(volumesOf(host(machine(name))), volume, clock.now());
+    }
+
     /** Repairs all hosts: makes them reachable again, clears full disks and removes clock skew. */
     public synchronized void repair() {
         hosts.values().forEach(host -> {
@@ -261,29 +270,20 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Makes a host drop all port probes from other hosts. */
     public void block(String name) {
-        blockedAddresses.add(machine(name).address());
+        links.block(machine(name).address());
     }
 
     /** Adds to the time of every round trip between a host and the others. */
     public void delay(String name, Duration delay) {
-        delays.put(name, delay);
+        links.delay(name, delay);
     }
 
-    /** Returns the round-trip time from a host to an address, or empty if the address drops probes. */
-    Optional<Duration> roundTrip(String from, String address) {
-        return machines.all().stream()
-                .filter(machine -> machine.address().equals(address))
-                .map(machine -> machine.tag().name())
-                .findFirst()
-                .filter(_ -> !blockedAddresses.contains(address))
-                .map(to -> LAN_ROUND_TRIP
-                        .plus(delays.getOrDefault(from, Duration.ZERO))
-                        .plus(delays.getOrDefault(to, Duration.ZERO)));
+    SimulatedLinks links() {
+        return links;
     }
 
-    /** Adjusts a command's result so that probes sent to blocked hosts fail. */
-    CommandResult applyPortBlocks(CommandResult result) {
-        return blockedAddresses.isEmpty() ? result : SimulatedInspection.withBlockedAddresses(result, blockedAddresses);
+    SimulatedRepositories repositories() {
+        return repositories;
     }
 
     /** Returns whether a host with this name exists. */
@@ -399,7 +399,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                         .map(this::host)
                         .filter(peer -> peer.checkReachable(clock.now()))
                         .findFirst()
-                        .map(peer -> new SimulatedDisk(this, peer)));
+                        .map(peer -> new SimulatedDisk(this, peer)),
+                repositories::dataOf);
     }
 
     /** Persists a host after a change. */

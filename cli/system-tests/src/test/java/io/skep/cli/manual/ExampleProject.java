@@ -16,6 +16,7 @@ import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.compose.ShellWords;
+import io.skep.swarm.data.SimulatedVolumes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +99,14 @@ final class ExampleProject implements AutoCloseable {
             case "wait" -> clock.pause(Duration.parse(words.get(1)));
             case "write-on-host" -> fleet.write(words.get(1), words.get(2), words.get(3) + "\n");
             case "stop-engine" -> fleet.stopEngine(words.get(1));
-            case "disconnect" -> fleet.cut(words.get(1), Duration.ofDays(365));
+            case "disconnect" -> fleet.cutOff(words.get(1));
+            case "take-down" -> fleet.takeDown(words.get(1));
+            case "bring-back" -> fleet.bringBack(words.get(1));
+            case "write-volume" -> fleet.write(words.get(1), SimulatedVolumes.dataFile(words.get(2)), words.get(3));
+            case "back-up" ->
+                assertThat(fleet.runBackupTimer(words.get(1), words.get(2)))
+                        .as(step)
+                        .isPresent();
             case "remove-labels" -> removeOwnershipLabels(words.get(1));
             case "lose" -> fleet.vanish(words.get(1));
             case "crash" -> fleet.swarms().forEach(swarm -> swarm.crashes(words.get(1), words.get(2)));
