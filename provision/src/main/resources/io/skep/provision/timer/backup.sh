@@ -123,13 +123,16 @@ stop_tasks() {
     cd stopped || exit
 }
 
+# Where SIGPIPE is ignored, find complains that head has stopped reading. restic reports any file that cannot be read.
+find_first() { find _data "$@" 2> /dev/null | head -n 1; }
+
 # Each snapshot starts as an incomplete one, so that no failure and no kill can leave a bad one that looks good.
 save() {
     failure='the engine does not respond'
     outside=
     $last_one || outside=$(anonymous_volumes "$root/volumes" "$name")
-    reason=incomplete some_file=$(find _data -type f | head -n 1)
-    [ -n "$outside$(find _data ! -type d | head -n 1)" ] || reason=empty
+    reason=incomplete some_file=$(find_first -type f)
+    [ -n "$outside$(find_first ! -type d)" ] || reason=empty
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
     began=$(date +%s)

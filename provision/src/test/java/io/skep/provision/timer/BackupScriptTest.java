@@ -52,6 +52,15 @@ class BackupScriptTest extends BackupScriptFixture {
     }
 
     @Test
+    void a_volume_with_many_files_prints_no_write_error_where_sigpipe_is_ignored() throws Exception {
+        install(Entries.NONE);
+        stubRestic(":");
+        run("cd " + VOLUME + "/_data; seq -f %0200g 2000 | xargs touch");
+
+        assertThat(run("trap '' PIPE; " + TIMER + " now 2>&1")).doesNotContain("find:");
+    }
+
+    @Test
     void no_incomplete_or_empty_snapshot_and_no_successor_pushes_out_a_good_one() throws Exception {
         BackupSpec spec = install(Entries.NONE.with("keep", Entries.NONE.with("last", Values.number(1))));
         initialize(spec);
