@@ -43,6 +43,8 @@
     <tests.unproxied>localhost,127.0.0.1,::1,127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16</tests.unproxied>
     <!-- The package mirrors from which tests on real hosts build their images. ./dev names them. -->
     <tests.mirrors>localhost</tests.mirrors>
+    <!-- The Docker Engine that tests may use. By default there is none, whatever runs on this machine. ./dev full names one. -->
+    <tests.engine>unix:///nonexistent/docker.sock</tests.engine>
     <!-- How many test classes of a module run at once. Each JVM has to warm up, so only the large modules have several. -->
     <tests.forks>1</tests.forks>
     <!--
@@ -575,6 +577,9 @@
             <no_proxy>${tests.unproxied},${tests.mirrors}</no_proxy>
             <NO_PROXY>${tests.unproxied},${tests.mirrors}</NO_PROXY>
             <CHECKPOINT_DISABLE>1</CHECKPOINT_DISABLE>
+            <DOCKER_HOST>${tests.engine}</DOCKER_HOST>
+            <!-- As in skep's launcher: in the locale C, Java cannot name a file outside ASCII. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
         </configuration>
       </plugin>
