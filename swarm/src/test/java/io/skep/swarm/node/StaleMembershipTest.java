@@ -13,6 +13,8 @@ import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests hosts and node entries that a removal or an interrupted join left behind. */
 class StaleMembershipTest {
@@ -35,6 +37,22 @@ class StaleMembershipTest {
 
         assertThat(fleet.engine("b").writes()).endsWith("POST /swarm/leave", "POST /swarm/join");
         assertThat(fleet.readNode(B, "worker")).isInstanceOf(Observed.Present.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manager", "worker"})
+    void a_removed_host_that_restarts_and_waits_for_its_swarm_rejoins(String role) throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=" + role, "c=manager");
+        fleet.engine("b").silence();
+        fleet.context.run(fleet.removalSteps(B, role));
+        fleet.context.forget(B);
+        fleet.engine("b").wake();
+        fleet.engine("b").member().setStateAndError("pending", "");
+
+        fleet.context.run(fleet.joinSteps(B, role));
+
+        assertThat(fleet.engine("b").writes()).endsWith("POST /swarm/leave", "POST /swarm/join");
+        assertThat(fleet.readNode(B, role)).isInstanceOf(Observed.Present.class);
     }
 
     @Test

@@ -62,20 +62,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     @RequiresEffect(Effect.JoinsSwarm.class)
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
-        Instant deadline = context.now().plus(TimeLimits.scale(JOIN_TIMEOUT));
-        Membership before = context.poll(
-                JOIN_TIMEOUT.plusSeconds(30),
-                address.label() + ": the engine did not finish starting swarm mode",
-                () -> Membership.of(engine),
-                // An earlier join that is still pending in the background after the deadline counts as failed.
-                current -> !current.state().equals(Membership.PENDING)
-                        || (current.isJoinIncomplete() && context.now().isAfter(deadline)),
-                Membership::describe);
-        // First end any membership that is not a working one in this swarm. FormerMember.leave makes the host leave if
-        // a recovery or a restore continued the swarm without it, and returns whether it did.
-        if (!before.isInactive() && FormerMember.leave(context, address, before)) {
-            before = before.afterLeaving();
-        } else if (!before.isInactive() && !isMember(context, engine, before)) {
+        Membership before = awaitSettled(context, engine);
+        if (!before.isInactive() && !isMember(context, engine, before)) {
             engine.leaveSwarm(/* force= */ true);
             before = before.afterLeaving();
         }
@@ -121,6 +109,42 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             AddressRedirect.removeAll(context.connect(host()));
         }
         return outputs;
+    }
+
+    /** Waits until the engine has finished starting swarm mode, and returns its membership. */
+    @RequiresEffect(Effect.JoinsSwarm.class)
+    private Membership awaitSettled(ApplyContext context, EngineApi engine)
+            throws RemoteException, InterruptedException {
+        Instant deadline = context.now().plus(TimeLimits.scale(JOIN_TIMEOUT));
+        return context.poll(
+                JOIN_TIMEOUT.plusSeconds(30),
+                address.label() + ": the engine did not finish starting swarm mode",
+                () -> endFormerMembership(context, engine),
+                // An earlier join that is still pending in the background after the deadline counts as failed.
+                current -> !current.state().equals(Membership.PENDING)
+                        || (current.isJoinIncomplete() && context.now().isAfter(deadline)),
+                Membership::describe);
+    }
+
+    /**
+     * Makes the host leave a swarm that has gone on without it or has ended, and returns its membership afterwards. Such
+     * a host stays pending for ever once its engine has restarted, because no manager accepts it.
+     */
+    @RequiresEffect(Effect.JoinsSwarm.class)
+    private Membership endFormerMembership(ApplyContext context, EngineApi engine)
+            throws RemoteException, InterruptedException {
+        Membership membership = Membership.of(engine);
+        if (membership.isInactive()) {
+            return membership;
+        } else if (FormerMember.leave(context, address, membership)) {
+            return membership.afterLeaving();
+        }
+        boolean waitsForItsSwarm = membership.state().equals(Membership.PENDING) && !membership.isJoinIncomplete();
+        if (waitsForItsSwarm && isForgotten(context, membership)) {
+            engine.leaveSwarm(/* force= */ true);
+            return membership.afterLeaving();
+        }
+        return membership;
     }
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
@@ -172,15 +196,10 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                     address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it",
                     /* retryable= */ false);
         }
-        String id = membership.nodeId();
-        boolean known = !id.isEmpty()
-                && Managers.execute(context, manager -> manager.findNode(id)).isPresent();
+        boolean known = isListed(context, membership);
         if (known && membership.isActive()) {
             return true;
-        }
-        boolean isStoredNode = !id.isEmpty()
-                && NodeDocument.storedId(context, address).filter(id::equals).isPresent();
-        if (!known && (isStoredNode || isStaleMember(context, membership))) {
+        } else if (isForgotten(context, membership)) {
             context.progress("The managers no longer know " + address.label() + ". The host will leave and rejoin");
             return false;
         }
@@ -189,6 +208,21 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                         engine.host() + ": " + problem + " (" + membership.describeState() + ")",
                         /* retryable= */ false)
                 .advising(SwarmDirectory.stepsToLeave(context, address, membership));
+    }
+
+    private static boolean isListed(ApplyContext context, Membership membership)
+            throws RemoteException, InterruptedException {
+        String id = membership.nodeId();
+        return !id.isEmpty()
+                && Managers.execute(context, manager -> manager.findNode(id)).isPresent();
+    }
+
+    /** Returns whether the managers do not list the host, and it is the node that skep joined or a stale member. */
+    private boolean isForgotten(ApplyContext context, Membership membership)
+            throws RemoteException, InterruptedException {
+        boolean isStoredNode = !membership.nodeId().isEmpty()
+                && NodeDocument.storedId(context, address).equals(Optional.of(membership.nodeId()));
+        return !isListed(context, membership) && (isStoredNode || isStaleMember(context, membership));
     }
 
     /**
