@@ -10,6 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.data.topology.VolumePrograms;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;

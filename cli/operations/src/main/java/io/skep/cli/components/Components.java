@@ -47,7 +47,7 @@ import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.setting.HostSettings;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.data.DeclaredVolumes;
+import io.skep.swarm.data.topology.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.service.ServiceType;

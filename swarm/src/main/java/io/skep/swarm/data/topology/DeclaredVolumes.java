@@ -1,4 +1,4 @@
-package io.skep.swarm.data;
+package io.skep.swarm.data.topology;
 
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;

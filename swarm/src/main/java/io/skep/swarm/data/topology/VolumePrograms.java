@@ -1,4 +1,4 @@
-package io.skep.swarm.data;
+package io.skep.swarm.data.topology;
 
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.model.Change;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Derives the host settings that install rsync and restic for declared volumes. */
-final class VolumePrograms {
+public final class VolumePrograms {
 
     private static final Address RSYNC = Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE);
     private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
@@ -67,7 +67,7 @@ final class VolumePrograms {
     }
 
     /** Returns whether this is the resource that installs rsync or restic on a host. */
-    static boolean isProgramOn(PlanContext context, Address setting, Address host) {
+    public static boolean isProgramOn(PlanContext context, Address setting, Address host) {
         Entries spec = context.change(setting) instanceof Change.Delete delete
                 ? delete.before()
                 : context.spec(setting).orElse(Entries.NONE);
