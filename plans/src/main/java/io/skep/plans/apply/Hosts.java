@@ -3,6 +3,7 @@ package io.skep.plans.apply;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.function.Consumer;
@@ -17,6 +18,12 @@ public interface Hosts {
      *     io.skep.plans.remote.Endpoint#fromOutputs} reads them
      */
     Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException;
+
+    /** Connects like {@link #connectReadOnly(Address, Entries)}, but waits only briefly for a host that the witness reports down. */
+    default Looking connectReadOnly(Address host, Entries outputs, Witness witness)
+            throws RemoteException, InterruptedException {
+        return connectReadOnly(host, outputs);
+    }
 
     /**
      * Returns a connection that may modify the host, waiting if the host is still booting. For {@code outputs}, see

@@ -5,6 +5,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -55,7 +56,13 @@ public final class RememberingHosts implements Hosts {
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        Looking opened = hosts.connectReadOnly(host, outputs);
+        return connectReadOnly(host, outputs, Witness.NONE);
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
+            throws RemoteException, InterruptedException {
+        Looking opened = hosts.connectReadOnly(host, outputs, witness);
         // A skep command that watches the hosts must see every change. Such a command gets
         // connections that are not a Connection, because they cannot write, and those are not
         // cached.

@@ -6,6 +6,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.plans.remote.Witness;
 import io.skep.provision.ssh.transport.ConnectionPool;
 import io.skep.provision.ssh.transport.LinkLostException;
 import io.skep.provision.ssh.transport.SessionSlot;
@@ -62,6 +63,14 @@ final class SshConnection implements Connection {
     /** Opens the connection now, waiting up to {@code timeout} for a host that is still booting. */
     void open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         pool.commandLink(timeout, onWait);
+        if (shell.usesSudoPassword()) {
+            verifySudo();
+        }
+    }
+
+    /** Opens the connection now, without waiting for a host to boot. */
+    void openForRead(Witness witness) throws RemoteException, InterruptedException {
+        pool.linkForRead(witness);
         if (shell.usesSudoPassword()) {
             verifySudo();
         }

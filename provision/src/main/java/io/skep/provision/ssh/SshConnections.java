@@ -5,6 +5,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.provision.ssh.auth.LoginMethods;
 import io.skep.provision.ssh.auth.SafeAlgorithms;
 import io.skep.provision.ssh.transport.ConnectionPool;
@@ -78,6 +79,18 @@ public final class SshConnections implements AutoCloseable {
             throw timeout.isZero() ? failure : asNonRetryable(failure);
         }
         return cached.connection;
+    }
+
+    /**
+     * Returns an open connection to a host that should be running. A host that does not answer is waited for once, and
+     * only briefly if the witness reports it down. Later calls fail at once, until the host has answered again.
+     */
+    public Connection connectForRead(String host, Endpoint endpoint, Witness witness)
+            throws RemoteException, InterruptedException {
+        SshConnection connection =
+                cache.computeIfAbsent(new ConnectionKey(host, endpoint), this::createConnection).connection;
+        connection.openForRead(witness);
+        return connection;
     }
 
     /**

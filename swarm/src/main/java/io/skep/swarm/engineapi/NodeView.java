@@ -91,6 +91,11 @@ public record NodeView(ObjectNode json) {
         return isReady() && (!isManager() || isReachable());
     }
 
+    /** Returns whether the managers have lost contact. The leader misses a Raft member long before its node is down. */
+    public boolean isOutOfContact() {
+        return isDown() || text("/ManagerStatus/Reachability").equals("unreachable");
+    }
+
     /** Returns the node's state and role as a clause for messages. */
     public String describe() {
         return "the managers list " + displayName() + " as a " + role() + " that is " + state()

@@ -9,6 +9,7 @@ import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
+import io.skep.plans.core.model.Capabilities.Witnessing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -70,7 +71,7 @@ import java.util.TreeSet;
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
  * node ID.
  */
-public final class NodeType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable {
+public final class NodeType implements ResourceType, Importing, Diffing, Sequencing, Witnessing, Rehearsable {
 
     private static final Schema SCHEMA = Schema.of(
                     defaulted(
@@ -191,6 +192,11 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     @Override
     public List<String> outputNames() {
         return List.of("node_id", "role", "address", "hostname");
+    }
+
+    @Override
+    public boolean reportsDown(ReadContext context, Address host) throws InterruptedException {
+        return DownReport.listsAsDown(context, host);
     }
 
     @Override

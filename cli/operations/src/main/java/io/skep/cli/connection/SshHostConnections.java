@@ -4,6 +4,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
@@ -31,7 +32,13 @@ public final class SshHostConnections implements HostConnections {
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        Connection connection = connect(host, outputs, Duration.ZERO, _ -> {});
+        return connectReadOnly(host, outputs, Witness.NONE);
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
+            throws RemoteException, InterruptedException {
+        Connection connection = connections.connectForRead(nameOf(host, outputs), endpointOf(host, outputs), witness);
         return watching ? new PassiveConnection(host.label(), connection) : connection;
     }
 
@@ -44,7 +51,7 @@ public final class SshHostConnections implements HostConnections {
     public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         try {
-            return connect(host, outputs, timeoutFor(host), onWait);
+            return connections.connect(nameOf(host, outputs), endpointOf(host, outputs), timeoutFor(host), onWait);
         } finally {
             booting.remove(host);
         }
@@ -63,11 +70,6 @@ public final class SshHostConnections implements HostConnections {
 
     Duration timeoutFor(Address host) {
         return booting.contains(host) ? BOOT_TIMEOUT : TIMEOUT;
-    }
-
-    private Connection connect(Address host, Entries outputs, Duration timeout, Consumer<String> onWait)
-            throws RemoteException, InterruptedException {
-        return connections.connect(nameOf(host, outputs), endpointOf(host, outputs), timeout, onWait);
     }
 
     private static String nameOf(Address host, Entries outputs) {

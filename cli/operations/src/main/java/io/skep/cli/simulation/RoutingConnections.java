@@ -7,6 +7,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
@@ -105,9 +106,15 @@ public final class RoutingConnections implements HostConnections {
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connectReadOnly(host, outputs, Witness.NONE);
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
+            throws RemoteException, InterruptedException {
         return SimulatedEndpoint.isSimulated(outputs)
                 ? fleet().connectReadOnly(host, outputs)
-                : delegate().connectReadOnly(host, outputs);
+                : delegate().connectReadOnly(host, outputs, witness);
     }
 
     @Override

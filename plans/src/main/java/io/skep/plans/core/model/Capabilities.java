@@ -4,6 +4,7 @@ import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -65,6 +66,12 @@ public final class Capabilities {
     public interface Provided {
 
         Optional<ProvidedMachine> providedMachine(Address host, PlanContext context);
+    }
+
+    /** The kind that can learn from other hosts that a host is down. It is the {@link Witness} of a refresh's connections. */
+    public interface Witnessing {
+        /** Returns whether other hosts report this one as down, without contacting it. False if none can be asked. */
+        boolean reportsDown(ReadContext context, Address host) throws InterruptedException;
     }
 
     /** A kind whose resources can be found without the state. */

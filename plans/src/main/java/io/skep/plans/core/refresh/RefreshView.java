@@ -6,6 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Capabilities.Preloading;
+import io.skep.plans.core.model.Capabilities.Witnessing;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Event;
@@ -121,7 +122,13 @@ public record RefreshView(
         if (observed(host).isStopped()) {
             throw new RemoteException(host.label() + " is stopped or has lost its address", true);
         }
-        return context.hosts().connectReadOnly(host, connectionOutputs(host, deferredValues()));
+        return context.hosts()
+                .connectReadOnly(host, connectionOutputs(host, deferredValues()), () -> isReportedDown(host));
+    }
+
+    private boolean isReportedDown(Address host) throws InterruptedException {
+        return context.types().find(Kinds.NODE).orElse(null) instanceof Witnessing nodes
+                && nodes.reportsDown(this, host);
     }
 
     @Override

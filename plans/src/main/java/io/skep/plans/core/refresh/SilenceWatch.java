@@ -9,6 +9,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -25,12 +26,18 @@ record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) i
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connectReadOnly(host, outputs, Witness.NONE);
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
+            throws RemoteException, InterruptedException {
         Optional<String> silence = Optional.ofNullable(observed.get(host)).flatMap(Silence::reason);
         if (silence.isPresent()) {
             throw new NoAnswerException(silence.get());
         }
         try {
-            return hosts.connectReadOnly(host, outputs);
+            return hosts.connectReadOnly(host, outputs, witness);
         } catch (RemoteException failure) {
             if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(host)) {
                 noteSilence(host, FailureMessage.of(failure));

@@ -9,6 +9,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.concurrent.TimeoutException;
 import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
 
@@ -25,6 +26,19 @@ final class ConnectFailures {
     /** Returns whether the server is up, but refused to talk to this address. */
     static boolean isTurnedAway(RemoteException failure) {
         return FailureMessage.of(failure).endsWith(TURNED_AWAY);
+    }
+
+    /** Returns whether the server accepted the connection, and closed it before the login. */
+    static boolean wasClosedByServer(NoAnswerException failure) {
+        return failure.getCause() instanceof SSHException closed
+                && !(closed.getCause() instanceof SocketTimeoutException
+                        || closed.getCause() instanceof TimeoutException);
+    }
+
+    /** Returns the error for an attempt that was given up early. */
+    static NoAnswerException reportedDown(String target) {
+        return new NoAnswerException(
+                "cannot reach " + target + ": it does not answer, and the managers list its node as down");
     }
 
     /** Returns the error for a failed attempt, given the start of what the server sent. */

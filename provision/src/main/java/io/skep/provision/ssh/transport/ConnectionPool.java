@@ -1,6 +1,8 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,10 @@ import java.util.function.Consumer;
  */
 public final class ConnectionPool implements AutoCloseable {
 
+    /** A failure that comes sooner, such as a refusal, costs nothing to get again. */
+    private static final Duration NOTICEABLE_WAIT = Duration.ofSeconds(1);
+
+    private final KnownSilence silence = new KnownSilence();
     private final SshConnector connector;
     private final ReentrantLock lock;
     private final List<SshLink> streamLinks = new ArrayList<>();
@@ -44,16 +50,47 @@ public final class ConnectionPool implements AutoCloseable {
     public SshLink commandLink(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            SshLink link = commandLink.filter(SshLink::isAlive).orElse(null);
-            if (link == null) {
-                commandLink.ifPresent(SshLink::close);
-                link = connector.open(timeout, onWait);
-                commandLink = Optional.of(link);
-            }
-            return link;
+            Optional<SshLink> alive = commandLink.filter(SshLink::isAlive);
+            return alive.isPresent() ? alive.get() : useForCommands(connector.open(timeout, onWait));
         } finally {
             lock.unlock();
         }
+    }
+
+    /**
+     * Returns the connection for commands, without waiting for a host to boot. Only the first read waits for a host that
+     * does not answer. Later ones fail at once, until the host has answered again.
+     */
+    public SshLink linkForRead(Witness witness) throws RemoteException, InterruptedException {
+        silence.throwIfSilent();
+        lock.lockInterruptibly();
+        try {
+            // The read that held the lock may have found the host silent.
+            silence.throwIfSilent();
+            Optional<SshLink> alive = commandLink.filter(SshLink::isAlive);
+            return alive.isPresent() ? alive.get() : useForCommands(openOrRememberSilence(witness));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private SshLink openOrRememberSilence(Witness witness) throws RemoteException, InterruptedException {
+        long start = System.nanoTime();
+        try {
+            return connector.openForRead(witness);
+        } catch (RemoteException failure) {
+            if (NoAnswerException.isCauseOf(failure) && System.nanoTime() - start >= NOTICEABLE_WAIT.toNanos()) {
+                silence.remember(failure, () -> commandLink(Duration.ZERO));
+            }
+            throw failure;
+        }
+    }
+
+    private SshLink useForCommands(SshLink link) {
+        commandLink.ifPresent(SshLink::close);
+        commandLink = Optional.of(link);
+        silence.forget();
+        return link;
     }
 
     /** Acquires a session slot for a long-lived stream and returns the connection that it belongs to. */
@@ -77,6 +114,8 @@ public final class ConnectionPool implements AutoCloseable {
 
     @Override
     public void close() {
+        // A probe holds the lock while it waits for the host.
+        silence.forget();
         lock.lock();
         try {
             commandLink.ifPresent(SshLink::close);

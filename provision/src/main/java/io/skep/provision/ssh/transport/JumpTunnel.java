@@ -4,10 +4,15 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -41,26 +46,63 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
         return route.toString();
     }
 
+    /** An open connection to the jump host. */
+    record Hop(Jump.Machine jump, SshLink link) {}
+
     /** Opens a channel to the host's SSH server through the jump host. */
-    DirectConnection openChannel(Jump.Machine jump) throws RemoteException, InterruptedException {
-        SshLink link = connectToJumpHost(jump);
+    DirectConnection openChannel(Hop hop, GreetingWait wait) throws RemoteException, InterruptedException {
+        CompletableFuture<DirectConnection> opening = new CompletableFuture<>();
+        Thread.startVirtualThread(() -> requestChannel(hop.link(), opening));
+        wait.blocksOn(() -> opening.completeExceptionally(new CancellationException()));
         try {
-            return link.client().newDirectConnection(endpoint.address(), endpoint.port());
-        } catch (OpenFailException e) {
-            throw channelFailure(jump, e);
-        } catch (IOException | IllegalStateException e) {
-            link.close();
-            throw new NoAnswerException(
-                    "cannot reach " + describeRoute() + ": the connection to " + jump.name() + " was lost: "
-                            + e.getMessage(),
-                    e);
+            return opening.get();
+        } catch (CancellationException _) {
+            throw ConnectFailures.reportedDown(describeRoute());
+        } catch (ExecutionException e) {
+            throw openFailure(hop, Objects.requireNonNullElse(e.getCause(), e));
+        } finally {
+            opening.cancel(/* mayInterruptIfRunning= */ false);
         }
     }
 
-    /** Connects to the jump host without waiting, because the target host's retry loop also covers the jump host. */
-    private SshLink connectToJumpHost(Jump.Machine jump) throws RemoteException, InterruptedException {
+    /** A request cannot be withdrawn, so a channel that opens after the caller has given up is closed. */
+    private void requestChannel(SshLink link, CompletableFuture<DirectConnection> opening) {
         try {
-            return pools.apply(jump).commandLink(Duration.ZERO);
+            DirectConnection channel = link.client().newDirectConnection(endpoint.address(), endpoint.port());
+            if (!opening.complete(channel)) {
+                channel.close();
+            }
+        } catch (IOException | RuntimeException e) {
+            opening.completeExceptionally(e);
+        }
+    }
+
+    private RemoteException openFailure(Hop hop, Throwable cause) {
+        String jump = hop.jump().name();
+        if (cause instanceof OpenFailException refusal) {
+            return channelFailure(hop.jump(), refusal);
+        } else if (cause.getCause() instanceof TimeoutException) {
+            // The jump host is still trying to connect. Other hosts use the same connection to it, so that stays open.
+            return new NoAnswerException(
+                    "cannot reach " + describeRoute() + ": connection timed out; check that the host is running and its"
+                            + " address is reachable from " + jump,
+                    cause);
+        }
+        hop.link().close();
+        return new NoAnswerException(
+                "cannot reach " + describeRoute() + ": the connection to " + jump + " was lost: " + cause.getMessage(),
+                cause);
+    }
+
+    /** Connects to the jump host, if any, without waiting, because the target host's retry loop also covers the jump host. */
+    Optional<Hop> connectToJumpHost() throws RemoteException, InterruptedException {
+        Optional<Jump.Machine> jump = jumpHost();
+        return jump.isPresent() ? Optional.of(new Hop(jump.get(), connectTo(jump.get()))) : Optional.empty();
+    }
+
+    private SshLink connectTo(Jump.Machine jump) throws RemoteException, InterruptedException {
+        try {
+            return pools.apply(jump).linkForRead(Witness.NONE);
         } catch (LoginRejectedException e) {
             throw new LoginRejectedException(errorPrefix(jump) + e.getMessage(), e);
         } catch (RemoteException e) {

@@ -3,8 +3,11 @@ package io.skep.provision.ssh.transport;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.Jump;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.UninterruptibleIo;
 import io.skep.provision.ssh.auth.Authentication;
@@ -13,6 +16,7 @@ import io.skep.provision.ssh.auth.LoginMethods;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import io.skep.provision.ssh.auth.LoginSettingsException;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -58,6 +62,8 @@ public final class SshConnector {
     private static final Duration PENALTY = Duration.ofSeconds(7);
 
     private static final Duration REJECTION_COOLDOWN = Duration.ofMinutes(1);
+    private static final int ATTEMPTS_ON_BUSY_SERVER = 4;
+    private static final Duration BUSY_SERVER_DELAY = Duration.ofMillis(400);
     private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
 
     /** Stays below the five refused connections after which fail2ban bans an address by default. */
@@ -132,6 +138,29 @@ public final class SshConnector {
      * @param onWait receives the reason once the host has been unreachable for a few seconds
      */
     SshLink open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
+        return open(timeout, onWait, Witness.NONE);
+    }
+
+    /**
+     * Opens a connection without waiting for the host to boot. A busy server closes some connections before the login,
+     * so that is tried again.
+     */
+    SshLink openForRead(Witness witness) throws RemoteException, InterruptedException {
+        Backoff retries = RetryPolicy.ofAttempts(ATTEMPTS_ON_BUSY_SERVER, BUSY_SERVER_DELAY)
+                .start();
+        while (true) {
+            try {
+                return open(Duration.ZERO, _ -> {}, witness);
+            } catch (NoAnswerException failure) {
+                if (!ConnectFailures.wasClosedByServer(failure) || !retries.awaitNext()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private SshLink open(Duration timeout, Consumer<String> onWait, Witness witness)
+            throws RemoteException, InterruptedException {
         long start = System.nanoTime();
         Duration limit = TimeLimits.scale(timeout);
         long deadline = start + limit.toNanos();
@@ -141,7 +170,7 @@ public final class SshConnector {
         throwIfRetryNotAllowed();
         while (true) {
             try (DebugLog.Call call = DebugLog.start("connect", host, endpoint.address() + ":" + endpoint.port())) {
-                SshLink link = attempt();
+                SshLink link = attempt(witness);
                 call.ended("logged in");
                 lastRejection = Optional.empty();
                 rejectedConnections = 0;
@@ -217,11 +246,11 @@ public final class SshConnector {
      * Tries to log in once. That can take several connections, if the server closes one before
      * every credential has been offered.
      */
-    private SshLink attempt() throws RemoteException, InterruptedException {
+    private SshLink attempt(Witness witness) throws RemoteException, InterruptedException {
         authentication = Optional.empty();
         while (true) {
             try {
-                return connectWithEachKeyType();
+                return connectWithEachKeyType(witness);
             } catch (LoginRejectedException rejection) {
                 if (rejection.connections() == 0
                         || !authentication.orElseThrow().shouldContinue()) {
@@ -231,14 +260,14 @@ public final class SshConnector {
         }
     }
 
-    private SshLink connectWithEachKeyType() throws RemoteException, InterruptedException {
+    private SshLink connectWithEachKeyType(Witness witness) throws RemoteException, InterruptedException {
         List<List<String>> types =
                 endpoint.trust() instanceof HostTrust.Fingerprint ? ALGORITHMS_BY_KEY_TYPE : List.of(List.of());
         Optional<RemoteException> firstFailure = Optional.empty();
         for (List<String> algorithms : types) {
             HostKeyCheck check = new HostKeyCheck(host, endpoint, algorithms);
             try {
-                return connect(check);
+                return connect(check, witness);
             } catch (LoginRejectedException rejection) {
                 // The host key was accepted, so trying other key types would change nothing.
                 throw rejection;
@@ -254,11 +283,10 @@ public final class SshConnector {
         throw firstFailure.orElseThrow();
     }
 
-    private SshLink connect(HostKeyCheck check) throws RemoteException, InterruptedException {
-        Optional<Jump.Machine> jump = tunnel.jumpHost();
-        Optional<DirectConnection> channel =
-                jump.isPresent() ? Optional.of(tunnel.openChannel(jump.get())) : Optional.empty();
-        SSHClient client = new SSHClient(config);
+    private SshLink connect(HostKeyCheck check, Witness witness) throws RemoteException, InterruptedException {
+        Optional<JumpTunnel.Hop> hop = tunnel.connectToJumpHost();
+        GreetingWait wait = GreetingWait.start(witness);
+        SSHClient client = wait.newClient(config);
         NoDelaySockets sockets = new NoDelaySockets();
         client.setSocketFactory(sockets);
         client.setConnectTimeout((int) TimeLimits.scale(CONNECT_TIMEOUT).toMillis());
@@ -268,10 +296,14 @@ public final class SshConnector {
         client.getConnection()
                 .setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
         client.addHostKeyVerifier(firstContact.isPresent() ? firstContact.get() : check);
-        try {
-            if (channel.isPresent()) {
+        Optional<DirectConnection> channel = Optional.empty();
+        try (wait) {
+            if (hop.isPresent()) {
+                channel = Optional.of(tunnel.openChannel(hop.get(), wait));
+                wait.blocksOn(channel.get().getInputStream());
                 client.connectVia(channel.get());
             } else {
+                wait.blocksOn(sockets);
                 client.connect(endpoint.address(), endpoint.port());
                 client.getSocket().setSoTimeout(0);
             }
@@ -285,6 +317,11 @@ public final class SshConnector {
             return new SshLink(client, channel);
         } catch (IOException e) {
             SshLink.closeQuietly(client, channel);
+            if (Thread.interrupted()) {
+                throw new InterruptedException("interrupted while connecting to " + host);
+            } else if (wait.isGivenUp()) {
+                throw ConnectFailures.reportedDown(describeRoute());
+            }
             throw check.rejectionMessage()
                     .<RemoteException>map(message -> new LoginSettingsException(message, e))
                     .orElseGet(() -> ConnectFailures.toRemoteException(describeRoute(), e, sockets.firstBytes()));
@@ -302,11 +339,20 @@ public final class SshConnector {
      * Creates the socket of one connection, with TCP_NODELAY, without which a login takes about three times as long. It
      * keeps the first bytes that arrive, because SSHJ discards what a server sends in place of its greeting.
      */
-    static final class NoDelaySockets extends SocketFactory {
+    static final class NoDelaySockets extends SocketFactory implements Closeable {
 
         private static final int KEPT_BYTES = 32;
 
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+
+        private volatile Optional<Socket> created = Optional.empty();
+
+        @Override
+        public void close() throws IOException {
+            if (created.isPresent()) {
+                created.get().close();
+            }
+        }
 
         String firstBytes() {
             return received.toString(StandardCharsets.US_ASCII);
@@ -349,6 +395,7 @@ public final class SshConnector {
             };
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
+            created = Optional.of(socket);
             return socket;
         }
 
