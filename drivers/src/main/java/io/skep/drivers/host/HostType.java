@@ -71,6 +71,7 @@ public final class HostType
                 Naming,
                 Capabilities.Sequencing,
                 Capabilities.Provided,
+                Capabilities.OnHosts,
                 Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
@@ -465,6 +466,15 @@ public final class HostType
                 AwaitSsh.class,
                 "PowerHost",
                 PowerHost.class);
+    }
+
+    /** The driver changes a machine whether it answers or not. Only a new host key has to be installed over SSH. */
+    @Override
+    public Set<Address> neededHosts(Change change, PlanContext context) {
+        boolean installsHostKey = change instanceof Change.Update update
+                && updateSteps(update, context).stream().anyMatch(GenerateHostKey.class::isInstance)
+                && !restartsHost(update);
+        return installsHostKey ? Set.of(change.address()) : Set.of();
     }
 
     @Override

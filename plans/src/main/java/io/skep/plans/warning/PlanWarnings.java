@@ -74,6 +74,18 @@ public final class PlanWarnings {
                             + " `force_update`.")
             .outsidePlans();
 
+    public static final WarningType HOST_SILENT = WarningType.hazard(
+                    Risk.OUTAGE,
+                    "host-silent",
+                    "Host does not answer",
+                    "The machine of a host does not answer. The plan assumes that the host is as the state has it, defers"
+                            + " the changes that need it, and makes the others. If the machine is only cut off, its tasks"
+                            + " still run. When it returns, it lacks the deferred changes until the next apply, so a task"
+                            + " that starts there may find an old file or image.",
+                    "Repair the host, and run `skep apply`. If it is lost for good, follow the steps that `skep status`"
+                            + " shows. To pass `-strict` while a known outage lasts, accept the warning in the host's block.")
+            .outsidePlans();
+
     public static final WarningType HOOK_CANNOT_RUN = WarningType.notice(
             "hook-cannot-run",
             "Hook cannot run",

@@ -4,6 +4,7 @@ import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Capabilities.Preloading;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -75,7 +76,7 @@ import java.util.function.UnaryOperator;
 
 /** The {@code engine} resource type: Docker Engine on a host. {@code engine.x} runs on {@code host.x}. */
 public final class EngineType
-        implements ResourceType, Pinning, Preloading, Importing, Diffing, Sequencing, Sandboxed, Rehearsable {
+        implements ResourceType, Pinning, Preloading, Importing, Diffing, Sequencing, OnHosts, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ENGINE;

@@ -2,6 +2,7 @@ package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -27,7 +28,7 @@ import java.util.TreeSet;
  * The {@code firewall_member} resource type: the admission of one host to the swarm ports of every firewall. It is a
  * resource of its own so that it is created, replaced and destroyed with that host, in step with a rolling change.
  */
-public final class MemberType implements ResourceType, Diffing, Rehearsable {
+public final class MemberType implements ResourceType, Diffing, OnHosts, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = "firewall_member";
@@ -137,6 +138,12 @@ public final class MemberType implements ResourceType, Diffing, Rehearsable {
     private static boolean keepsNode(Address member, PlanContext context) {
         return context.change(member) instanceof Change.Replace
                 && !(context.change(member.host()) instanceof Change.Replace);
+    }
+
+    /** A member's addresses are read from its host. Revoking them needs only the other hosts. */
+    @Override
+    public Set<Address> neededHosts(Change change, PlanContext context) {
+        return change.builds() ? Set.of(change.address().host()) : Set.of();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.provision.resource;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -22,6 +23,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -29,7 +31,7 @@ import java.util.SortedMap;
  * that responds. This class handles a host that is absent, unreachable, replaced or leaving. Such a resource affects nothing
  * but its host, so a rehearsal copies it.
  */
-public abstract class OnHostType implements ResourceType, Rehearsable {
+public abstract class OnHostType implements ResourceType, OnHosts, Rehearsable {
 
     /** The field that names the host. */
     protected static final Attribute HOST = Attribute.required(
@@ -82,6 +84,11 @@ public abstract class OnHostType implements ResourceType, Rehearsable {
                 }
             }
         };
+    }
+
+    @Override
+    public Set<Address> hosts(Address address, Entries spec) {
+        return Set.of(hostOf(address, spec));
     }
 
     @Override

@@ -98,6 +98,18 @@ public final class SettingType extends OnHostType implements Diffing {
         return path.equals(SettingObservation.RECORDED) || kind.quiet().contains(path);
     }
 
+    /**
+     * A dependent waits for a setting on its own host, and for one that no other host has. A setting for several hosts
+     * is still made on those that answer.
+     */
+    @Override
+    public boolean holdsBack(Change deferred, boolean onSameHost, PlanContext context) {
+        Address address = deferred.address();
+        return onSameHost
+                || context.addresses(address.kind()).stream()
+                        .noneMatch(other -> other.block().equals(address.block()) && !other.equals(address));
+    }
+
     @Override
     public String kind() {
         return kind.keyword();

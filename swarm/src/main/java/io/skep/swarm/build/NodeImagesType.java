@@ -2,6 +2,7 @@ package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
@@ -51,7 +52,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * It has no block: {@link ImagePlacement} derives it. One resource per node lets copies run in parallel, and lets a node
  * wait for its own images only.
  */
-public final class NodeImagesType implements ResourceType, Pinning, Sequencing, Rehearsable {
+public final class NodeImagesType implements ResourceType, Pinning, Sequencing, OnHosts, Rehearsable {
     public static final String KIND = "node_images";
     static final String IMAGES = "images";
     static final String ARCHITECTURES = "architectures";
@@ -240,6 +241,12 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return context.observed(delete.address()) instanceof Observed.Present
                 ? List.of(new RemoveNodeImages(delete.address()))
                 : List.of();
+    }
+
+    /** A service can run on the other nodes, and a node can change without its images. */
+    @Override
+    public boolean holdsBack(Change deferred, boolean onSameHost, PlanContext context) {
+        return false;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.swarm.data;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
  * <p>{@link LocalVolumeSpec.Status} lists the conditions in which a refresh can find a local
  * volume.
  */
-public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing {
+public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing, OnHosts {
 
     private static boolean isLocal(Entries spec) {
         return LocalVolumeSpec.ifLocal(spec).isPresent();
@@ -384,6 +385,25 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
 
     private static boolean isGeneric(Entries host) {
         return HostOutputs.of(host).driver().equals(Optional.of("generic"));
+    }
+
+    @Override
+    public Set<Address> hosts(Address address, Entries spec) {
+        return LocalVolumeSpec.ifLocal(spec)
+                .map(volume -> Set.of(volume.hostAddress()))
+                .orElse(Set.of());
+    }
+
+    @Override
+    public String describeNeed(Change change, Address host) {
+        return OnHosts.super.describeNeed(change, host)
+                + (change instanceof Change.Create ? "" : ". If that host is lost for good, add -lost=" + host.label());
+    }
+
+    /** A volume's services and its backup need it where the topology has it. */
+    @Override
+    public boolean holdsBack(Change deferred, boolean onSameHost, PlanContext context) {
+        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -40,7 +41,7 @@ import java.util.stream.Collectors;
  * set up as {@code docker-machine create --swarm} did. Containers are recognized by skep's labels or, if adopted, by
  * their IDs.
  */
-public final class LegacyType implements ResourceType, Listing, Importing, Rehearsable {
+public final class LegacyType implements ResourceType, Listing, Importing, OnHosts, Rehearsable {
 
     /** The resource kind in addresses. */
     public static final String KIND = Kinds.LEGACY_SWARM;

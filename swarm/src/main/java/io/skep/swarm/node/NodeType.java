@@ -8,6 +8,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Capabilities.Witnessing;
 import io.skep.plans.core.model.Change;
@@ -71,7 +72,7 @@ import java.util.TreeSet;
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
  * node ID.
  */
-public final class NodeType implements ResourceType, Importing, Diffing, Sequencing, Witnessing, Rehearsable {
+public final class NodeType implements ResourceType, Importing, Diffing, Sequencing, OnHosts, Witnessing, Rehearsable {
 
     private static final Schema SCHEMA = Schema.of(
                     defaulted(
@@ -314,6 +315,16 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     public static boolean hasDesiredManager(PlanContext context) {
         return context.desiredAddresses(Kinds.NODE).stream()
                 .anyMatch(node -> NodeSpec.desired(context, node).isManager());
+    }
+
+    /** The managers change a node's labels and availability, and demote it, without its host. */
+    @Override
+    public Set<Address> neededHosts(Change change, PlanContext context) {
+        boolean needsOnlyManagers = change instanceof Change.Update update
+                && !context.isPending(update.address())
+                && !(NodeSpec.of(update.after()).isManager()
+                        && !NodeSpec.of(update.before()).isManager());
+        return needsOnlyManagers ? Set.of() : OnHosts.super.neededHosts(change, context);
     }
 
     @Override

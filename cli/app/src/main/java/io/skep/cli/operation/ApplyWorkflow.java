@@ -15,6 +15,7 @@ import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.message.HostMessages;
+import io.skep.cli.view.plan.OmissionsView;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.warning.CommandWarnings;
@@ -23,6 +24,7 @@ import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
@@ -88,7 +90,7 @@ public final class ApplyWorkflow {
 
     private ExitCode showAndApply(Topology topology, LoadedTopology loaded, boolean destroy)
             throws InterruptedException {
-        Optional<Plan> planned = session.planner().plan(topology, loaded, destroy);
+        Optional<Plan> planned = session.planner().planForApply(topology, loaded, destroy);
         if (planned.isEmpty()) {
             return session.planner().failureExitCode();
         }
@@ -99,13 +101,13 @@ public final class ApplyWorkflow {
         } else {
             session.planner().show(plan, priorOutputs);
         }
+        if (session.options().expectsNoChanges() && !PlanView.isUnchanged(plan, priorOutputs)) {
+            session.reporter().hint(PlanView.unexpectedChanges(plan, priorOutputs) + " Nothing was changed.");
+            return ExitCode.CHANGES;
+        }
         if (PlanView.hasNoChanges(plan, priorOutputs)) {
             session.reporter().outputs(plan.outputs());
-            return ExitCode.SUCCESS;
-        }
-        if (session.options().expectsNoChanges()) {
-            session.reporter().hint("The plan has changes, but -expect-no-changes is set. Nothing was changed.");
-            return ExitCode.CHANGES;
+            return reportOmissions(plan);
         }
         String operation = destroy ? "destroy" : "apply";
         LocalChanges localChanges = LocalChanges.neededBy(plan);
@@ -176,12 +178,13 @@ public final class ApplyWorkflow {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
             new SshConfig(session.skep()).nextStepHint(result.state()).ifPresent(session.reporter()::hint);
-            return ExitCode.SUCCESS;
+            return reportOmissions(plan);
         }
         // The apply failed or was interrupted. Say how far it got, and how to resume it.
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
         reportFindings(result);
+        reportOmissions(plan);
         List<String> resume =
                 new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
         resume.addAll(session.options().toResume(plan, result));
@@ -191,6 +194,20 @@ public final class ApplyWorkflow {
                 : result.commonConvergenceOutcome()
                         .map(ExitCode::forFailureKind)
                         .orElse(ExitCode.PARTIAL);
+    }
+
+    /** Names the changes that the apply has left out, and returns its exit code if nothing has failed. */
+    private ExitCode reportOmissions(Plan plan) {
+        Omissions omissions = plan.omissions();
+        if (!omissions.unselected().isEmpty()) {
+            session.reporter().hint("\n" + OmissionsView.unselectedSentence(omissions));
+        }
+        if (omissions.deferred().isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        session.reporter()
+                .deferred(omissions, new NextStep.RunSkep(session.options().toCatchUp(plan)));
+        return ExitCode.PARTIAL;
     }
 
     /** Reports what the apply found when it read the resources that it had touched, after its last step. */

@@ -4,6 +4,7 @@ import io.skep.cli.components.Components;
 import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.FindingsView;
@@ -11,6 +12,7 @@ import io.skep.cli.view.diff.OutputView;
 import io.skep.cli.view.message.DiagnosticsView;
 import io.skep.cli.view.message.HostMessages;
 import io.skep.cli.view.plan.CostView;
+import io.skep.cli.view.plan.OmissionsView;
 import io.skep.cli.view.plan.PlanConclusion;
 import io.skep.cli.view.plan.PlanDetail;
 import io.skep.cli.view.plan.PlanSummary;
@@ -19,8 +21,10 @@ import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.Wording;
@@ -139,8 +143,9 @@ public final class HumanReporter implements Reporter {
     @Override
     public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
         String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
-        display.print(style.bold(style.green(label + " complete!")) + " Resources: " + summary.appliedText() + ". Took "
-                + elapsed + ".");
+        String completion = summary.completion(label);
+        display.print(style.bold(summary.deferred() == 0 ? style.green(completion) : completion) + " Resources: "
+                + summary.appliedText() + ". Took " + elapsed + ".");
     }
 
     @Override
@@ -149,6 +154,13 @@ public final class HumanReporter implements Reporter {
                 + remedies.stream()
                         .map(remedy -> width.wrapMessage(remedy) + "\n")
                         .collect(Collectors.joining()));
+    }
+
+    @Override
+    public void deferred(Omissions omissions, NextStep catchUp) {
+        hint("\n" + OmissionsView.deferredSentence(omissions) + " When "
+                + (omissions.silentHosts().size() == 1 ? "it answers" : "they answer") + " again, catch up with `"
+                + ControlCharacters.escapeName(advice.line(catchUp)) + "`.");
     }
 
     @Override

@@ -8,12 +8,15 @@ import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.FindingsView;
 import io.skep.cli.view.plan.CostJson;
 import io.skep.cli.view.plan.CostView;
+import io.skep.cli.view.plan.JsonFragments;
+import io.skep.cli.view.plan.OmissionsView;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.failure.NextStep;
@@ -101,6 +104,15 @@ public final class JsonReporter implements Reporter {
                 "Read back what the apply touched",
                 "read_back",
                 JsonWriter.object().withEach("findings", findings, FindingsView::json));
+    }
+
+    @Override
+    public void deferred(Omissions omissions, NextStep catchUp) {
+        output.printMessage(
+                OmissionsView.deferredSentence(omissions),
+                "deferred_summary",
+                JsonFragments.withOmissions(JsonWriter.object(), omissions)
+                        .with("next_steps", NextStepFormat.json(List.of(catchUp))));
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
@@ -75,6 +77,13 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
      * @param remedies what to do about anything that is out of service
      */
     void readBack(List<RunFinding> findings, List<String> remedies);
+
+    /**
+     * Reports, at the end of an apply, that changes were deferred.
+     *
+     * @param catchUp the command that makes them once the hosts answer
+     */
+    void deferred(Omissions omissions, NextStep catchUp);
 
     void outputs(SortedMap<String, Value> outputs);
 

@@ -180,6 +180,16 @@ public final class PlanningOptions {
                 pending.replacements(replaces));
     }
 
+    /** Returns the arguments of the apply that makes a plan's deferred changes, once the hosts answer again. */
+    public List<String> toCatchUp(Plan plan) {
+        List<String> args = new ArrayList<>(List.of("apply"));
+        plan.omissions().deferred().stream()
+                .filter(deferral -> deferral.change().needsReplaceOption())
+                .forEach(deferral -> args.add("-replace=" + deferral.address()));
+        args.addAll(variables.toArguments(plan.variables().keySet()));
+        return args;
+    }
+
     private List<String> arguments(
             Set<String> nonSensitive, List<String> toTarget, List<String> toExclude, List<String> toReplace) {
         List<String> args = new ArrayList<>();

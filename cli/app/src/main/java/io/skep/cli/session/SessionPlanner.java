@@ -18,6 +18,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
@@ -78,6 +79,23 @@ public final class SessionPlanner {
     /** Creates a plan with the command-line options. If there are errors, reports them and returns empty. */
     public Optional<Plan> plan(Topology topology, LoadedTopology loaded, boolean destroy) throws InterruptedException {
         return plan(topology, loaded, session.options().toPlanOptions(destroy));
+    }
+
+    /**
+     * Creates a plan that this run will apply. With {@code -refresh=false}, a plan cannot tell what must wait for a silent
+     * host, so that option gives way if there is one.
+     */
+    public Optional<Plan> planForApply(Topology topology, LoadedTopology loaded, boolean destroy)
+            throws InterruptedException {
+        PlanOptions options = session.options().toPlanOptions(destroy);
+        Optional<State> trusted = options.refresh() || options.mode() != PlanOptions.Mode.NORMAL
+                ? Optional.empty()
+                : session.store().load();
+        if (trusted.isPresent() && new RefreshOperation(context(loaded.resolver())).findsSilentHost(trusted.get())) {
+            session.reporter().hint("A host does not answer, so skep refreshes despite -refresh=false.");
+            return plan(topology, loaded, options.refreshing());
+        }
+        return plan(topology, loaded, options);
     }
 
     /** Creates a plan with the given options. If there are errors, reports them and returns empty. */

@@ -71,7 +71,8 @@ public record HistoryView(Instant now, String invocation) {
                 case STEP -> change.detail();
                 default -> String.join(", ", change.attributes());
             };
-            table.addRow(label(change.action()), change.address().toString(), label(change.progress()), details);
+            String result = change.wasDeferred() ? "deferred" : label(change.progress());
+            table.addRow(label(change.action()), change.address().toString(), result, details);
         }
         text.append(table.isEmpty() ? "" : "\n" + table.render());
         text.append(
@@ -108,13 +109,17 @@ public record HistoryView(Instant now, String invocation) {
         for (RunChange change : run.changes()) {
             if (change.progress() == RunChange.Progress.DONE) {
                 done.merge(change.action(), 1, Integer::sum);
-            } else {
+            } else if (!change.wasDeferred()) {
                 notDone.merge(change.progress(), 1, Integer::sum);
             }
         }
         List<String> parts = new ArrayList<>();
         done.forEach((action, count) -> parts.add(count + " " + pastTense(action, count)));
         notDone.forEach((progress, count) -> parts.add(count + " " + label(progress)));
+        long deferred = run.changes().stream().filter(RunChange::wasDeferred).count();
+        if (deferred > 0) {
+            parts.add(deferred + " deferred");
+        }
         if (run.omittedChanges() > 0) {
             parts.add(run.omittedChanges() + " more not recorded");
         }

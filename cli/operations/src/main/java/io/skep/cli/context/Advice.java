@@ -70,6 +70,11 @@ public final class Advice {
         return all;
     }
 
+    /** Returns a step as one line, for a message that includes it. */
+    public String line(NextStep step) {
+        return NextStepFormat.line(step, skep.invocation());
+    }
+
     /** Prints the steps, if there are any, and forgets them. */
     public synchronized void print(PrintWriter err) {
         List<NextStep> all = steps();

@@ -76,6 +76,10 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
                 resources.put(address, withReferences(new Resource(address, spec, stored.dependencies(), "")));
             }
         }
+        plan.omissions()
+                .silentHosts()
+                .forEach(host -> differences.add(
+                        host, "A host does not answer, but its copy does. Deferred changes are left out."));
         for (Address imported : plan.metadata().imports().keySet()) {
             configured(imported).ifPresent(resource -> resources.put(imported, resource));
             differences.add(imported, "Imported resources are created from their configuration.");

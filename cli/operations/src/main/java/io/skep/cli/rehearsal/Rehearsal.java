@@ -213,6 +213,11 @@ public final class Rehearsal {
     private Plan plan(OperationContext context, Topology topology, PlanOptions options)
             throws RemoteException, InterruptedException {
         PlanResult result = stop.runInterruptibly(() -> new PlanOperation(context).run(topology, options));
+        List<Address> silent =
+                result.plan().map(plan -> plan.omissions().silentHosts()).orElse(List.of());
+        if (!silent.isEmpty()) {
+            throw notRehearsed("The copy is incomplete", silent.stream().map(host -> host + " does not answer"));
+        }
         return result.plan()
                 .orElseThrow(() -> notRehearsed(
                         "The plan for the copy has errors",

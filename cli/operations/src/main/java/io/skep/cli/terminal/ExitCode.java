@@ -6,7 +6,7 @@ public enum ExitCode {
     SUCCESS(0),
     /** The command failed, which includes an invalid command line or topology. Nothing was changed. */
     FAILED(1),
-    /** {@code plan -detailed-exitcode} succeeded and found changes. */
+    /** {@code plan -detailed-exitcode} succeeded, and found changes or a host that does not answer. */
     CHANGES(2),
     /** {@code fmt -check} found unformatted files. Nothing was changed. */
     UNFORMATTED(3),
@@ -14,7 +14,7 @@ public enum ExitCode {
     LOCKED(4),
     /** The saved plan no longer matches the infrastructure or the state, or it is inconsistent. Nothing was changed. */
     STALE_PLAN(5),
-    /** Some steps failed. Completed work is saved in the state, and the next run resumes from there. */
+    /** Some steps failed, or changes were deferred. Completed work is saved in the state, and the next run resumes from there. */
     PARTIAL(6),
     /** Ctrl-C or SIGTERM stopped the run. Running steps were finished and saved in the state. */
     INTERRUPTED(7),

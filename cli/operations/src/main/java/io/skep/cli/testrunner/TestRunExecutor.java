@@ -9,6 +9,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
@@ -242,6 +243,13 @@ final class TestRunExecutor {
             if (!evaluation.acceptIfExpected(failure.address())) {
                 evaluation.report(Diagnostic.error(
                         "Apply failed", failure.address() + ": " + failure.title() + ": " + failure.error()));
+            }
+        }
+        for (Deferral deferral : createdPlan.omissions().deferred()) {
+            if (!evaluation.acceptIfExpected(deferral.address())) {
+                evaluation.report(Diagnostic.error(
+                        "Change deferred",
+                        deferral.address() + " was not changed, because " + deferral.reason() + "."));
             }
         }
     }

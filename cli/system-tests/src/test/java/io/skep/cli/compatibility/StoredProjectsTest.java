@@ -56,6 +56,19 @@ class StoredProjectsTest {
     }
 
     @Test
+    void a_saved_plan_of_format_7_keeps_what_it_leaves_out() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-7.json"), project.file("next.plan"));
+
+        JsonNode plan = project.json("show", "-json", "next.plan");
+
+        assertThat(plan.at("/silent_hosts/0").asString()).isEqualTo("host.c");
+        assertThat(plan.path("deferred_changes").findValuesAsString("address")).containsExactly("engine.c", "node.c");
+        assertThat(plan.path("unselected_changes").findValuesAsString("address"))
+                .containsExactly("service.api");
+    }
+
+    @Test
     void a_saved_plan_of_format_6_keeps_its_warnings_and_acceptances() throws Exception {
         Project project = new Project(target);
         Files.copy(Path.of("src/test/resources/formats/plan-6.json"), project.file("next.plan"));
@@ -64,6 +77,7 @@ class StoredProjectsTest {
 
         assertThat(plan.path("warnings").findValuesAsString("id")).containsExactly("port-on-all-addresses");
         assertThat(plan.path("accepted_warnings").findValuesAsString("reason")).containsExactly("A lab.");
+        assertThat(plan.path("complete").asBoolean()).isTrue();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceState;
@@ -41,6 +42,9 @@ final class PlannedRunChanges {
                 case Change.Forget _ -> changes.add(of(Action.FORGET, change, List.of()));
             }
         }
+        plan.omissions().deferred().stream()
+                .map(Deferral::change)
+                .forEach(change -> changes.add(RunChange.deferred(change.action(), change.address(), change.fields())));
         changes.removeIf(change -> Kinds.isPassive(change.address().kind()));
         // The plan of an operation has only steps.
         if (plan.changes().isEmpty()) {

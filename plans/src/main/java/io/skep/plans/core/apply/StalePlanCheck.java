@@ -7,6 +7,7 @@ import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.OrderRule;
@@ -14,6 +15,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.effect.PlanEffects;
@@ -32,6 +34,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Masked;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +83,8 @@ final class StalePlanCheck {
      * if an object that this state does not own has taken its name.
      */
     void checkObservations(State state, SortedMap<Address, Observed> observed) {
+        checkStillSilent(observed);
+        Set<Address> unaffected = plan.metadata().refreshSkipped() ? unchangedOnSilentHosts(state, observed) : Set.of();
         Set<Address> created = plan.changes().stream()
                 .filter(Change.Create.class::isInstance)
                 .map(Change::address)
@@ -87,7 +92,8 @@ final class StalePlanCheck {
         List<String> changed = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         plan.fingerprints().forEach((address, fingerprint) -> {
-            if (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign)) {
+            if (unaffected.contains(address)
+                    || (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign))) {
                 return;
             }
             // A plan created with -refresh=false assumed the stored state, so compare with that
@@ -114,6 +120,59 @@ final class StalePlanCheck {
             throw new StalePlanException(
                     "The plan is stale: " + unread.getFirst() + ". Nothing was applied.", NextStep.skep("plan"));
         }
+    }
+
+    /** A plan that works around a host is out of date once the host is back, and may give up data that it has. */
+    private void checkStillSilent(SortedMap<Address, Observed> observed) {
+        for (Address host : plan.omissions().silentHosts()) {
+            Observed found = observed.getOrDefault(host, new Observed.Absent());
+            if (found instanceof Observed.Present
+                    && !found.isStopped()
+                    && Silence.reason(found).isEmpty()) {
+                throw new StalePlanException(
+                        "The plan is stale: " + host + " did not answer when it was created, and answers now."
+                                + " Nothing was applied.",
+                        NextStep.skep("plan"));
+            }
+        }
+    }
+
+    /**
+     * Returns the resources that a plan without a refresh may go on trusting, because their hosts are silent and the plan
+     * does not need them. Throws if it does: only a plan with a refresh can defer a change.
+     */
+    private Set<Address> unchangedOnSilentHosts(State state, SortedMap<Address, Observed> observed) {
+        List<Address> silent = observed.keySet().stream()
+                .filter(address -> address.is(Kinds.HOST)
+                        && Silence.reason(observed.get(address)).isPresent())
+                .toList();
+        if (silent.isEmpty()) {
+            return Set.of();
+        }
+        PlanIndex index = new PlanIndex(plan);
+        Set<Address> onSilentHosts = new HashSet<>();
+        for (Change change : plan.changes()) {
+            Address address = change.address();
+            Stream<Entries> specs = Stream.concat(
+                    state.resource(address).map(ResourceState::spec).stream(), index.spec(address).stream());
+            if (specs.flatMap(spec -> OnHosts.hostsOf(types.of(address), address, spec).stream())
+                    .anyMatch(silent::contains)) {
+                onSilentHosts.add(address);
+            }
+        }
+        boolean needsDeferral =
+                onSilentHosts.stream().anyMatch(address -> !(index.change(address) instanceof Change.NoOp))
+                        || state.resources().keySet().stream()
+                                .anyMatch(address -> address.is(Kinds.HOST)
+                                        && index.effects().interrupts(address));
+        if (needsDeferral) {
+            throw new StalePlanException(
+                    "The plan was created with -refresh=false, and has changes that must wait for "
+                            + Wording.list(silent, MAX_LISTED) + ", which skep cannot reach. Nothing was applied.",
+                    NextStep.skep("plan"));
+        }
+        onSilentHosts.removeIf(address -> !(observed.get(address) instanceof Observed.Unreachable));
+        return onSilentHosts;
     }
 
     /**

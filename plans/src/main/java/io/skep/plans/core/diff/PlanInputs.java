@@ -10,7 +10,6 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.OpaqueValues;
@@ -85,17 +84,6 @@ public record PlanInputs(
      */
     public Observed observed(Address address, Entries spec) {
         return mask(observed.getOrDefault(address, new Observed.Absent()), address, spec);
-    }
-
-    /** Returns the hosts whose machines did not answer the refresh, each with the reason. */
-    public SortedMap<Address, String> silentHosts() {
-        SortedMap<Address, String> silent = new TreeMap<>();
-        observed.forEach((address, found) -> {
-            if (address.is(Kinds.HOST)) {
-                Silence.reason(found).ifPresent(reason -> silent.put(address, reason));
-            }
-        });
-        return silent;
     }
 
     /** Returns a copy in which the given, more fully resolved specs replace the desired ones. */

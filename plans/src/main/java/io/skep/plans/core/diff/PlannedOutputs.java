@@ -15,12 +15,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Computes the values that the topology's {@code output} blocks will have after the apply. With {@code -target} or
- * {@code -exclude}, a resource that the plan leaves out contributes its current values.
+ * Computes the values that the topology's {@code output} blocks will have after the apply. A resource that the
+ * plan leaves out or defers contributes its current values.
  *
  * @param selected the changes that the plan makes
+ * @param isPartial whether the plan may leave out resources
  */
-public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selected) {
+public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selected, boolean isPartial) {
 
     /**
      * Returns the outputs by name.
@@ -34,7 +35,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
         }
         Function<Address, Entries> known =
                 address -> selected.containsKey(address) ? planned.apply(address) : inputs.outputs(address);
-        DeferredValues values = inputs.options().isPartial()
+        DeferredValues values = isPartial
                 ? DeferredValues.beforeChanges(inputs.resolver(), known)
                 : new DeferredValues(inputs.resolver(), known);
         TreeMap<String, Value> outputs = new TreeMap<>(kept);
@@ -52,7 +53,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
 
     /** Returns whether a value needs a resource that does not exist, and that this plan does not create. */
     private boolean staysUnknown(Value value) {
-        return inputs.options().isPartial()
+        return isPartial
                 && resourcesBehind(value)
                         .anyMatch(resource -> !selected.containsKey(resource)
                                 && inputs.outputs(resource).entries().isEmpty());
@@ -61,7 +62,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
     /** A full destroy leaves no outputs. A partial one keeps the outputs that use none of the destroyed resources. */
     private SortedMap<String, Value> afterDestroy(Topology topology) {
         TreeMap<String, Value> outputs = new TreeMap<>();
-        if (inputs.options().isPartial()) {
+        if (isPartial) {
             outputs.putAll(inputs.state().outputs());
             outputs.keySet()
                     .removeIf(name -> resourcesBehind(topology.outputs().getOrDefault(name, Value.NOTHING))

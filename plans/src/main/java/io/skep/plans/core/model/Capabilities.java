@@ -10,7 +10,9 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -98,6 +100,55 @@ public final class Capabilities {
          * that a refresh has reached.
          */
         List<String> findLineages(ReadContext context, int parallelism) throws InterruptedException;
+    }
+
+    /**
+     * A kind whose resources are on particular hosts. While such a host is silent, a resource that cannot be read keeps
+     * its recorded values, and a change that needs the host is deferred.
+     */
+    public interface OnHosts {
+
+        /** Returns the hosts of a resource, or none if its type does not implement this interface. */
+        static Set<Address> hostsOf(ResourceType type, Address address, Entries spec) {
+            return type instanceof OnHosts own ? own.hosts(address.withoutDeposedSuffix(), spec) : Set.of();
+        }
+
+        /** Returns the hosts that a resource with this spec is on. By default, that is the host whose block declares it. */
+        default Set<Address> hosts(Address address, Entries spec) {
+            return Set.of(address.host());
+        }
+
+        /**
+         * Returns the hosts that must answer for a change to be made. By default, these are the hosts that the resource
+         * will be on, and those that it is on now unless the user has declared them lost. Only the {@link
+         * PlanContext#awaitedHosts} among them defer the change.
+         */
+        default Set<Address> neededHosts(Change change, PlanContext context) {
+            Address address = change.address();
+            Address current = address.withoutDeposedSuffix();
+            Set<Address> needed = new TreeSet<>();
+            if (context.isStored(address) && !(change instanceof Change.Forget)) {
+                needed.addAll(hosts(current, context.storedSpec(address)));
+                needed.removeIf(context::isLost);
+            }
+            if (change.builds()) {
+                context.spec(address).ifPresent(spec -> needed.addAll(hosts(current, spec)));
+            }
+            return needed;
+        }
+
+        /** Returns why a change is deferred that needs a silent host, as a clause without a period. */
+        default String describeNeed(Change change, Address host) {
+            return "it needs " + host.label() + ", which does not answer";
+        }
+
+        /**
+         * Returns whether a dependent's change must wait while this change is deferred. By default, it waits only if it
+         * is on the same host and the resource does not exist yet. For the rest, the dependency only orders the changes.
+         */
+        default boolean holdsBack(Change deferred, boolean onSameHost, PlanContext context) {
+            return onSameHost && deferred instanceof Change.Create;
+        }
     }
 
     /** A kind that can take over existing objects. */

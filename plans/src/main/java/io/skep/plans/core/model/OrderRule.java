@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -67,6 +68,15 @@ public interface OrderRule {
 
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
+
+    /**
+     * Returns the resources whose changes must wait for a silent host although they do not need the host itself, each with
+     * the reason as a clause without a period. Called only if there are {@link PlanContext#awaitedHosts}, before any rule
+     * has added an edge. The planner defers these changes and what needs them, plans the rest again, and asks again.
+     */
+    default Map<Address, String> defers(StepGraph graph, PlanContext context) {
+        return Map.of();
+    }
 
     /**
      * Called instead of {@link #apply} if planning failed before there were steps. Returns errors that explain the

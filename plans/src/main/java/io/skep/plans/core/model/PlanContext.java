@@ -95,6 +95,19 @@ public interface PlanContext {
         return Collections.emptySortedSet();
     }
 
+    /**
+     * Returns the silent hosts that the plan works around, and for which changes are deferred. That excludes a host
+     * whose machine the plan creates, replaces or removes. There are none in a destroy, or without a quorum.
+     */
+    default SortedSet<Address> awaitedHosts() {
+        return Collections.emptySortedSet();
+    }
+
+    /** Returns whether a resource's change is deferred. The plan then treats it as unchanged, with its stored spec. */
+    default boolean isDeferred(Address address) {
+        return false;
+    }
+
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 

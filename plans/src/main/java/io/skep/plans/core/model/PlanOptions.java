@@ -88,6 +88,12 @@ public record PlanOptions(
                 targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true, lostHosts);
     }
 
+    /** Returns a copy without {@code -refresh=false}. */
+    public PlanOptions refreshing() {
+        return new PlanOptions(
+                targets, excludes, replaces, mode, forgetUnreachable, /* refresh= */ true, eraseVolumes, lostHosts);
+    }
+
     /** Returns a copy with {@code -lost} set for these hosts. */
     public PlanOptions withLostHosts(List<Address> hosts) {
         return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, eraseVolumes, hosts);

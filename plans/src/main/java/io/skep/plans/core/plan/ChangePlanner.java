@@ -1,6 +1,9 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.deferral.SilentHosts;
+import io.skep.plans.core.diff.ForeignObjects;
 import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.diff.LifecycleGuard;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.Removals;
 import io.skep.plans.core.diff.UncertainReplacement;
@@ -29,7 +32,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
-import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.PlanWarnings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +47,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the change for every resource, in dependency order. Beyond comparing desired and observed state, four rules
+ * Decides the change for every resource, in dependency order. Beyond comparing desired and observed state, five rules
  * apply:
  *
  * <ul>
@@ -53,16 +55,13 @@ import org.jspecify.annotations.Nullable;
  * <li>If a dependency is replaced, the dependents that cannot exist without it are replaced too.
  * <li>A change that an earlier run did not finish is repeated even if no difference is observed, because a step may
  *   have effects that cannot be observed.
- * <li>An unreachable resource is an error, unless this plan changes one of its dependencies, which may be the cause. In
+ * <li>A resource that cannot be read because its host is silent is compared with its recorded values.
+ * <li>Any other unreachable resource is an error, unless this plan changes one of its dependencies, which may be the cause. In
  *   that case, a pending resource is created or updated again, and a settled one is left for the next plan. It is still
  *   an error if the resource must survive the replacement of a dependency, because that requires access to it.
  * </ul>
  */
 final class ChangePlanner {
-    private static final NextStep FIX_FOREIGN = NextStep.manual(
-            "If another directory or machine has this topology's state, share that state (docs/guides/teams.md)."
-                    + " If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores"
-                    + " the state. Otherwise, manage it with `skep import` or `skep adopt`, or rename it in the topology.");
     private static final NextStep FIX_CONNECTION =
             NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
 
@@ -82,7 +81,13 @@ final class ChangePlanner {
 
     private final Decisions decisions;
 
-    ChangePlanner(PlanInputs inputs, Decisions decisions) {
+    private final SilentHosts silentHosts;
+    private final Set<Address> deferred;
+
+    /** Creates a planner that leaves the {@code deferred} resources as they are. */
+    ChangePlanner(PlanInputs inputs, Decisions decisions, Set<Address> deferred) {
+        this.silentHosts = new SilentHosts(inputs);
+        this.deferred = Set.copyOf(deferred);
         this.decisions = decisions;
         this.inputs = inputs;
         this.forcedReplacements =
@@ -92,9 +97,10 @@ final class ChangePlanner {
 
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
     void plan(List<Address> order, UnresolvedBlocks unresolved) {
+        deferred.forEach(address -> changes.put(address, new Change.NoOp(address)));
         for (Address address : order) {
             inputs.desired(address)
-                    .filter(resource -> !decisions.postpones(resource))
+                    .filter(resource -> !deferred.contains(address) && !decisions.postpones(resource))
                     .ifPresent(resource -> {
                         try {
                             plan(resource);
@@ -111,7 +117,7 @@ final class ChangePlanner {
         }
         // Plan the removal of each stored resource that the topology no longer declares.
         inputs.state().resources().forEach((address, stored) -> {
-            if (inputs.desired(address).isEmpty() && !unresolved.mayDeclare(address)) {
+            if (inputs.desired(address).isEmpty() && !deferred.contains(address) && !unresolved.mayDeclare(address)) {
                 Change proposed = Kinds.isPassive(address.kind())
                         ? new Change.NoOp(address)
                         : new Removals(inputs).plan(address, stored);
@@ -193,9 +199,23 @@ final class ChangePlanner {
     private Entries applyIgnoreChanges(Address address, Entries spec) {
         boolean exists =
                 inputs.stored(address).isPresent() || inputs.importId(address).isPresent();
-        return exists && inputs.observed(address, spec) instanceof Observed.Present(Entries values, var _)
+        return exists && observed(address, spec) instanceof Observed.Present(Entries values, var _)
                 ? IgnoreChanges.apply(inputs, address, spec, values)
                 : spec;
+    }
+
+    /**
+     * Returns what was observed of a resource, or its recorded values if its host is silent. What is on a host that this
+     * plan replaces has no values to keep.
+     */
+    private Observed observed(Address address, Entries spec) {
+        return silentHosts
+                .recorded(address, spec)
+                .filter(_ -> inputs.desired(address).stream()
+                        .flatMap(resource -> recreatedDependencies(resource, Coupling.REPLACED).stream())
+                        .noneMatch(dependency -> dependency.is(Kinds.HOST)))
+                .map(Observed.class::cast)
+                .orElseGet(() -> inputs.observed(address, spec));
     }
 
     private void checkLifecycle(Address address, Change change) {
@@ -221,7 +241,7 @@ final class ChangePlanner {
 
     private Change planDesired(Address address, Entries spec, Resource resource) {
         boolean dependencyRecreated = isAffectedByRecreation(resource);
-        return switch (inputs.observed(address, spec)) {
+        return switch (observed(address, spec)) {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
             case Observed.Absent _ -> {
                 if (dependencyRecreated) {
@@ -230,50 +250,11 @@ final class ChangePlanner {
                 yield new Change.Create(address, spec, /* resumed= */ false);
             }
             case Observed.Unreachable unreachable -> planUnreachable(address, spec, unreachable, resource);
-            case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
-                diagnostics.put(
-                        address,
-                        formerAddressError(address, spec)
-                                .orElseGet(() -> Diagnostic.error(
-                                                "Resource already exists",
-                                                address + " (" + resource.location()
-                                                        + ") already exists and is not managed by this state: " + reason
-                                                        + ".")
-                                        .with(nextSteps.isEmpty() ? List.of(FIX_FOREIGN) : nextSteps)));
+            case Observed.Foreign foreign -> {
+                diagnostics.put(address, new ForeignObjects(inputs).error(resource, spec, foreign));
                 yield new Change.NoOp(address);
             }
         };
-    }
-
-    /**
-     * Returns an error if the object that already exists is skep's own, stored under an address that the topology no
-     * longer declares. That happens when the user renames a block without adding a {@code moved} block.
-     */
-    private Optional<Diagnostic> formerAddressError(Address address, Entries spec) {
-        return inputs.state().resources().values().stream()
-                .filter(stored -> stored.address().kind().equals(address.kind())
-                        && inputs.desired(stored.address()).isEmpty()
-                        && objectName(stored.address(), stored.spec()).equals(objectName(address, spec)))
-                .findFirst()
-                .map(stored -> {
-                    Address former = stored.address();
-                    return Diagnostic.error(
-                                    "Resource has a new address",
-                                    address + " has the same name as " + former
-                                            + ", which is in the state but no longer in the topology.")
-                            .with(List.of(NextStep.manual(Naming.of(
-                                            inputs.types().of(address))
-                                    .moveRestriction(former, address, stored.spec())
-                                    .map(reason -> "It cannot be moved, because " + reason
-                                            + ". To keep it, declare it as " + former + " again. To replace it, give "
-                                            + address + " another name.")
-                                    .orElse("To keep it, add the block moved { from = " + former.reference() + "  to = "
-                                            + address.reference() + " }."))));
-                });
-    }
-
-    private static String objectName(Address address, Entries spec) {
-        return Values.textOf(spec, "name").orElseGet(address::dashedName);
     }
 
     private Change planImport(Address address, Entries spec, Resource resource) {

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.RefreshCache;
+import io.skep.plans.core.deferral.SilentHosts;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PriorDependencies;
 import io.skep.plans.core.model.Capabilities;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -41,6 +43,8 @@ final class DefaultPlanContext implements PlanContext {
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
     private final SortedSet<Address> silentHosts;
+    private final SortedSet<Address> awaitedHosts;
+    private final Set<Address> deferred;
     private final List<Record> surveys;
     private final Decisions decisions;
     private final boolean readsTerraformFiles;
@@ -53,21 +57,24 @@ final class DefaultPlanContext implements PlanContext {
 
     DefaultPlanContext(
             PlanInputs inputs,
-            Map<Address, Entries> specs,
+            ChangePlanner planner,
             SortedMap<Address, Change> changes,
+            Set<Address> deferred,
             List<Record> surveys,
-            Decisions decisions,
             boolean readsTerraformFiles) {
         this.readsTerraformFiles = readsTerraformFiles;
-        this.decisions = decisions;
+        this.decisions = planner.decisions();
+        this.deferred = deferred;
         this.priorDependencies = new PriorDependencies(inputs);
         this.surveys = surveys;
         this.inputs = inputs;
-        this.specs = specs;
+        this.specs = planner.specs();
         this.changes = new HashMap<>(changes);
         this.addresses = inputs.addresses();
-        this.silentHosts = Collections.unmodifiableSortedSet(
-                new TreeSet<>(inputs.silentHosts().keySet()));
+        SilentHosts silent = new SilentHosts(inputs);
+        this.silentHosts = silent.all();
+        this.awaitedHosts = Collections.unmodifiableSortedSet(
+                new TreeSet<>(silent.canBeWorkedAround() ? silent.remaining(this::change) : List.of()));
     }
 
     @Override
@@ -116,9 +123,12 @@ final class DefaultPlanContext implements PlanContext {
 
     /** A resource that the plan covers exists afterward if it is desired. Any other resource stays as it is now. */
     private boolean existsAfterApply(Address address) {
-        return changes.containsKey(address)
-                ? specs.containsKey(address)
-                : inputs.observed(address) instanceof Observed.Present;
+        if (changes.containsKey(address)) {
+            return specs.containsKey(address);
+        }
+        Observed found = inputs.observed(address);
+        return found instanceof Observed.Present
+                || (found instanceof Observed.Unreachable && isDeferred(address) && isStored(address));
     }
 
     @Override
@@ -151,6 +161,16 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public SortedSet<Address> silentHosts() {
         return silentHosts;
+    }
+
+    @Override
+    public SortedSet<Address> awaitedHosts() {
+        return awaitedHosts;
+    }
+
+    @Override
+    public boolean isDeferred(Address address) {
+        return deferred.contains(address);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
@@ -144,7 +145,12 @@ public record Plan(
                 metadata.withForecasts(further));
     }
 
-    /** Returns whether the plan has nothing to do. */
+    /** Returns the hosts that did not answer, and the changes that the plan leaves out. */
+    public Omissions omissions() {
+        return metadata.omissions();
+    }
+
+    /** Returns whether the plan has nothing to do. The cluster may still differ from the topology: see {@link #omissions}. */
     public boolean isEmpty() {
         return changes.stream().allMatch(Change.NoOp.class::isInstance)
                 && metadata.stateUpdates().isEmpty();

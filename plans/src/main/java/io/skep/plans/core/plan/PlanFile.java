@@ -31,7 +31,8 @@ public final class PlanFile {
             PlanFile::addForecasts,
             PlanFile::addSelection,
             PlanFile::addEffects,
-            PlanFile::addWarningTags);
+            PlanFile::addWarningTags,
+            PlanFile::addOmissions);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
@@ -118,6 +119,16 @@ public final class PlanFile {
             case "Sensitive values not marked in the state" -> PlanWarnings.STATE_LACKS_SENSITIVE_MARKS;
             default -> CatalogWarnings.UNCLASSIFIED;
         };
+    }
+
+    /** Migrates a plan from format 6, which deferred nothing and did not name the changes that it left out. */
+    private static void addOmissions(ObjectNode plan) {
+        if (plan.path("terms") instanceof ObjectNode metadata) {
+            ObjectNode omissions = metadata.putObject("omissions");
+            omissions.putArray("silentHosts");
+            omissions.putArray("deferred");
+            omissions.putArray("unselected");
+        }
     }
 
     /** Saves a plan without encryption. */

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.HashMap;
@@ -73,7 +74,14 @@ public final class PlanIndex implements PlanContext {
     }
 
     public boolean wasUnreachable(Address address) {
-        return UNREACHABLE.equals(plan.fingerprints().get(address));
+        return UNREACHABLE.equals(plan.fingerprints().get(address))
+                || (address.is(Kinds.ENGINE) && silentHosts().contains(address.host()));
+    }
+
+    /** Returns only the silent hosts that stay, because a plan records no others. */
+    @Override
+    public SortedSet<Address> silentHosts() {
+        return new TreeSet<>(plan.omissions().silentHosts());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.config.Directives.Check;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.JournalEntry;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param forecasts what the order rules expect the plan to cause besides its changes, such as services that restart. Also
  *     holds the {@code ignore_changes} fields that the refresh was given, so that apply can repeat the same refresh.
  * @param moduleInputs the source and the arguments of each instance of a shipped module, by its path
+ * @param omissions the hosts that did not answer, and the changes that the plan leaves out
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,
@@ -34,7 +36,8 @@ public record PlanMetadata(
         List<Check> checks,
         Entries forecasts,
         Selection selection,
-        SortedMap<String, Entries> moduleInputs) {
+        SortedMap<String, Entries> moduleInputs,
+        Omissions omissions) {
 
     /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE = new PlanMetadata(
@@ -46,7 +49,8 @@ public record PlanMetadata(
             List.of(),
             Entries.NONE,
             Selection.ALL,
-            new TreeMap<>());
+            new TreeMap<>(),
+            Omissions.NONE);
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);
@@ -88,7 +92,8 @@ public record PlanMetadata(
                 checks,
                 forecasts.overlaidWith(further),
                 selection,
-                moduleInputs);
+                moduleInputs,
+                omissions);
     }
 
     /** Returns the conditions of a resource. */

@@ -3,7 +3,9 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.ModuleInputs;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.diff.DirectiveChecks;
 import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
@@ -41,6 +43,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -82,7 +85,7 @@ public final class Planner {
             Decisions pass) {
         PlanInputs inputs = inputs(topology, MovedResources.of(topology, state, types), observed, options);
         DependencyOrder order = DependencyOrder.of(inputs.desiredDependencies());
-        ChangePlanner changePlanner = new ChangePlanner(inputs, pass);
+        ChangePlanner changePlanner = new ChangePlanner(inputs, pass, Set.of());
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY && order.cycle().isEmpty()) {
             changePlanner.plan(order.order(), new UnresolvedBlocks(topology.evaluation(), inputs));
         }
@@ -119,7 +122,7 @@ public final class Planner {
         Diagnostics diagnostics = new Diagnostics();
         // Blocks that could not be evaluated may cause these problems, so they count only if no block is missing.
         Diagnostics topologyProblems = new Diagnostics();
-        validate(topology, options).forEach(topologyProblems::add);
+        new DirectiveChecks(types).check(topology, options).forEach(topologyProblems::add);
         MovedResources moves = MovedResources.of(topology, state, types);
         moves.diagnostics().forEach(topologyProblems::add);
         PlanInputs initialInputs = inputs(topology, moves, observed, options);
@@ -127,24 +130,32 @@ public final class Planner {
         dependencyOrder
                 .cycle()
                 .ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, initialInputs.desired())));
-        ChangePlanner changePlanner = new ChangePlanner(initialInputs, decisions.startFinalPass());
         UnresolvedBlocks unresolved = new UnresolvedBlocks(topology.evaluation(), initialInputs);
-        if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
-            changePlanner.plan(dependencyOrder.order(), unresolved);
+        Function<Set<Address>, ChangePlanner> planChanges = deferred -> {
+            ChangePlanner planner = new ChangePlanner(initialInputs, decisions.startFinalPass(), deferred);
+            if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
+                planner.plan(dependencyOrder.order(), unresolved);
+            }
+            return planner;
+        };
+        PlanDraft draft = PlanDraft.select(
+                initialInputs,
+                new PlanDraft.Surroundings(rules, surveys, topology.readsTerraformFiles(), planChanges),
+                topologyProblems);
+        if (dependencyOrder.cycle().isEmpty()) {
+            draft.deferWhatNeedsSilentHosts();
         }
-        PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
-        BlockOwners owners = new BlockOwners(inputs);
-        SortedSet<Address> selected = TargetSelection.select(
-                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), topologyProblems);
+        ChangePlanner changePlanner = draft.planner();
+        SortedSet<Address> selected = draft.selected();
         List<Diagnostic> evaluation = unresolved.check(selected, changePlanner.changes());
         if (evaluation.stream().noneMatch(Diagnostic::isError)) {
             diagnostics.addAll(topologyProblems);
         }
-        checkChanges(topology, inputs, owners, changePlanner, selected).forEach(diagnostics::add);
+        checkChanges(topology, draft).forEach(diagnostics::add);
         selected.stream()
                 .flatMap(address -> decisions.diagnostics(address).stream())
                 .forEach(diagnostics::add);
-        filter(refreshDiagnostics, selected).values().stream()
+        draft.ofSelected(refreshDiagnostics).values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .forEach(diagnostics::add);
@@ -153,13 +164,7 @@ public final class Planner {
             evaluation.forEach(diagnostics::add);
         }
         if (diagnostics.hasErrors()) {
-            DefaultPlanContext context = new DefaultPlanContext(
-                    inputs,
-                    changePlanner.specs(),
-                    changePlanner.changes(),
-                    surveys,
-                    changePlanner.decisions(),
-                    topology.readsTerraformFiles());
+            DefaultPlanContext context = draft.contextOfAll();
             rules.forEach(rule -> rule.explainFailure(context).forEach(diagnostics::add));
             return new PlanResult(
                     Optional.empty(),
@@ -171,8 +176,8 @@ public final class Planner {
         }
         SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
         Optional<Plan> plan = options.isStateOnly()
-                ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
-                : buildPlan(topology, moves, inputs, changePlanner, selected, surveys, diagnostics, failedConditions);
+                ? Optional.of(buildStateOnlyPlan(topology, moves, draft, diagnostics))
+                : buildPlan(topology, moves, draft, surveys, diagnostics, failedConditions);
         return new PlanResult(
                 plan.filter(_ -> !diagnostics.hasErrors()),
                 diagnostics,
@@ -183,15 +188,12 @@ public final class Planner {
     }
 
     /** Returns the problems of the selected changes, which can be found before there are steps. */
-    private static List<Diagnostic> checkChanges(
-            Topology topology,
-            PlanInputs inputs,
-            BlockOwners owners,
-            ChangePlanner changePlanner,
-            SortedSet<Address> selected) {
+    private static List<Diagnostic> checkChanges(Topology topology, PlanDraft draft) {
+        PlanInputs inputs = draft.inputs();
+        ChangePlanner changePlanner = draft.planner();
         List<Diagnostic> problems = new ArrayList<>(new LinkedHashSet<>(
-                filter(changePlanner.diagnostics(), selected).values()));
-        Collection<Change> changes = filter(changePlanner.changes(), selected).values();
+                draft.ofSelected(changePlanner.diagnostics()).values()));
+        Collection<Change> changes = draft.changes().values();
         problems.addAll(Provisioners.check(topology.directives(), changes));
         for (Change change : changes) {
             Resource declared = topology.resources().get(change.address());
@@ -201,30 +203,26 @@ public final class Planner {
             }
         }
         PreventDestroy preventDestroy =
-                new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs);
-        problems.addAll(preventDestroy.check(selected));
+                new PreventDestroy(inputs, draft.owners(), changePlanner.changes(), changePlanner::stableOutputs);
+        problems.addAll(preventDestroy.check(draft.selected()));
         return problems;
     }
 
     private Optional<Plan> buildPlan(
             Topology topology,
             MovedResources moves,
-            PlanInputs inputs,
-            ChangePlanner changePlanner,
-            SortedSet<Address> selected,
+            PlanDraft draft,
             List<Record> surveys,
             Diagnostics diagnostics,
             SortedMap<Address, List<Diagnostic>> failedConditions) {
+        PlanInputs inputs = draft.inputs();
         PlanOptions options = inputs.options();
-        BlockOwners owners = new BlockOwners(inputs);
-        SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
-        DefaultPlanContext context = new DefaultPlanContext(
-                inputs,
-                changePlanner.specs(),
-                selectedChanges,
-                surveys,
-                changePlanner.decisions(),
-                topology.readsTerraformFiles());
+        ChangePlanner changePlanner = draft.planner();
+        SortedSet<Address> selected = draft.selected();
+        SortedMap<Address, Change> selectedChanges = draft.changes();
+        DefaultPlanContext context = draft.context();
+        Omissions omissions = draft.omissions();
+        draft.hazards(omissions).forEach(diagnostics::add);
         UnreachableArchives.warning(inputs, selectedChanges, PreloadedServices.among(surveys))
                 .ifPresent(diagnostics::add);
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
@@ -232,7 +230,7 @@ public final class Planner {
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
         entries.addAll(stateUpdates.skipDestroyEntries(selectedChanges));
-        SortedMap<String, Value> outputs = new PlannedOutputs(inputs, selectedChanges)
+        SortedMap<String, Value> outputs = new PlannedOutputs(inputs, selectedChanges, draft.isPartial())
                 .of(
                         topology,
                         new UnresolvedBlocks(topology.evaluation(), inputs).keptOutputs(),
@@ -251,13 +249,14 @@ public final class Planner {
                 !options.refresh(),
                 entries,
                 importIds(inputs, selected),
-                conditions.evaluateConditions(selected, options.isPartial()),
+                conditions.evaluateConditions(selected, draft.isPartial()),
                 conditions.evaluateChecks(),
                 rules.stream()
                         .map(rule -> rule.forecast(context))
                         .reduce(ignoredFields(topology, moves, inputs), Entries::overlaidWith),
-                selection(inputs, owners),
-                ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown));
+                selection(inputs, draft.owners()),
+                ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown),
+                omissions);
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
@@ -266,7 +265,7 @@ public final class Planner {
                 topology.digest(),
                 inputs.state().lineage(),
                 inputs.state().serial(),
-                owners.marked(filterIfPartial(inputs.desired(), selected, options)),
+                draft.owners().marked(draft.ofSelected(inputs.desired())),
                 Drift.detect(inputs, selected),
                 List.copyOf(selectedChanges.values()),
                 steps,
@@ -280,12 +279,11 @@ public final class Planner {
     }
 
     /** Builds a plan that only updates the state. */
-    private Plan buildStateOnlyPlan(
-            Topology topology,
-            MovedResources moves,
-            PlanInputs inputs,
-            SortedSet<Address> selected,
-            Diagnostics diagnostics) {
+    private Plan buildStateOnlyPlan(Topology topology, MovedResources moves, PlanDraft draft, Diagnostics diagnostics) {
+        PlanInputs inputs = draft.inputs();
+        SortedSet<Address> selected = draft.selected();
+        Omissions omissions = draft.omissions();
+        draft.hazards(omissions).forEach(diagnostics::add);
         boolean refreshOnly = inputs.options().mode() == PlanOptions.Mode.REFRESH_ONLY;
         List<Change> drift = refreshOnly ? Drift.detect(inputs, selected) : List.of();
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
@@ -301,7 +299,8 @@ public final class Planner {
                 List.of(),
                 ignoredFields(topology, moves, inputs),
                 PlanMetadata.Selection.ALL,
-                new TreeMap<>());
+                new TreeMap<>(),
+                omissions);
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
         List<Change> noOps =
@@ -353,55 +352,6 @@ public final class Planner {
             }
         }
         return imported;
-    }
-
-    private List<Diagnostic> validate(Topology topology, PlanOptions options) {
-        List<Diagnostic> diagnostics = new ArrayList<>();
-        if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.NORMAL) {
-            diagnostics.add(Diagnostic.error(
-                    "Incompatible -replace option",
-                    "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));
-        }
-        if (!options.refresh() && options.mode() == PlanOptions.Mode.REFRESH_ONLY) {
-            diagnostics.add(Diagnostic.error(
-                    "Incompatible refresh options",
-                    "-refresh-only cannot be combined with -refresh=false, which skips the refresh."));
-        }
-        options.replaces().stream()
-                .filter(text -> topology.resources().keySet().stream().anyMatch(resource -> resource.isInModule(text)))
-                .forEach(module -> diagnostics.add(Diagnostic.error(
-                                "Cannot replace a module",
-                                "-replace accepts only resources, but " + module + " is a module.")
-                        .withHint("Name the resources to replace, or use " + module
-                                + ".* for all resources in the module.")));
-        topology.directives().removals().stream()
-                .filter(removal -> topology.resources().keySet().stream().anyMatch(removal.from()::includes))
-                .forEach(removal -> diagnostics.add(Diagnostic.error(
-                                "Removed resource is still declared",
-                                removal.from() + " is listed in a removed block (" + removal.location()
-                                        + "), but the topology still declares it.")
-                        .withHint("Delete either its block or the removed block.")));
-        topology.directives().removals().stream()
-                .filter(removal -> !removal.destroy() && !removal.from().isModule())
-                .filter(removal -> types.find(removal.from().kind()).isEmpty())
-                .forEach(
-                        removal -> diagnostics.add(
-                                Diagnostic.error(
-                                                "Removed block does not refer to a resource",
-                                                removal.from() + " (" + removal.location()
-                                                        + ") is not a resource itself, so the resources that it defines would still be destroyed.")
-                                        .withHint(
-                                                "Write a removed block for each of its resources. Run `skep state list` to see them.")));
-        topology.directives().imports().forEach((address, importBlock) -> {
-            if (!topology.resources().containsKey(address)) {
-                diagnostics.add(Diagnostic.error(
-                                "Import target is not declared",
-                                "Cannot import \"" + importBlock.shownId() + "\" as " + address + " ("
-                                        + importBlock.location() + "), because the topology declares no such resource.")
-                        .withHint("Add a block with the resource's desired configuration."));
-            }
-        });
-        return diagnostics;
     }
 
     private List<PlannedStep> planSteps(
@@ -470,20 +420,5 @@ public final class Planner {
                 .forEach(address ->
                         fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
         return fingerprints;
-    }
-
-    /**
-     * Filters a map to the selected resources. Without {@code -target} or {@code -exclude}, everything is selected and
-     * no copy is needed.
-     */
-    private static <V> SortedMap<Address, V> filterIfPartial(
-            SortedMap<Address, V> all, SortedSet<Address> selected, PlanOptions options) {
-        return options.isPartial() ? filter(all, selected) : all;
-    }
-
-    private static <V> SortedMap<Address, V> filter(SortedMap<Address, V> all, SortedSet<Address> selected) {
-        TreeMap<Address, V> filtered = new TreeMap<>(all);
-        filtered.keySet().retainAll(selected);
-        return filtered;
     }
 }

@@ -134,8 +134,11 @@ final class StepGraphBuilder {
                 Address deposed = inputs.nextDeposedAddress(address);
                 Change.Create create = new Change.Create(address, replace.after(), /* resumed= */ false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
-                destroySteps.put(
-                        address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
+                if (!context.isDeferred(deposed)) {
+                    destroySteps.put(
+                            address,
+                            addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
+                }
             }
             case Change.Replace replace -> {
                 Change.Delete delete = new Change.Delete(address, replace.before(), "it is being replaced");

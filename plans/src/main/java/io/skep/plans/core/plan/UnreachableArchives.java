@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.deferral.SilentHosts;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -44,9 +45,12 @@ final class UnreachableArchives {
         if (services.isEmpty()) {
             return Optional.empty();
         }
+        // A silent host has a hazard of its own, and the plan defers its archives.
+        Set<Address> silentHosts = new SilentHosts(inputs).all();
         List<Address> engines = inputs.desired().keySet().stream()
                 .filter(engine -> engine.is(Kinds.ENGINE)
                         && isUnreachableEngine(engine, inputs.observed(engine))
+                        && !silentHosts.contains(engine.host())
                         && inputs.stored(engine.node()).isPresent()
                         && hasArchives(inputs.latestSpec(engine))
                         && !isChanged(changes, engine))

@@ -1,6 +1,7 @@
 package io.skep.plans.core.refresh;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.Drift;
@@ -11,7 +12,12 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.NoAnswerException;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -39,6 +45,30 @@ public final class RefreshOperation {
     /** Like {@link #run(State)}. What a resource's {@code ignore_changes} leaves to other tools is not drift. */
     public RefreshResult run(State state, Directives directives) throws InterruptedException {
         return run(state, new TreeMap<>(), state.topology(), directives);
+    }
+
+    /**
+     * Returns whether a host in the state is silent. While all hosts answer, this only opens connections that an apply
+     * needs anyway. Otherwise it takes a refresh to tell a silent machine from one that is gone or stopped.
+     */
+    public boolean findsSilentHost(State state) throws InterruptedException {
+        List<Address> hosts = state.resources().keySet().stream()
+                .filter(address -> address.is(Kinds.HOST) && SilenceWatch.hasAnsweredBefore(state, address))
+                .toList();
+        ReadContext assumed = HostAccess.of(context, state).readContext();
+        boolean allAnswer = FanOut.map(hosts, context.parallelism(), host -> answers(assumed, host)).stream()
+                .allMatch(Boolean::booleanValue);
+        return !allAnswer && hosts.stream().anyMatch(run(state).context()::isSilent);
+    }
+
+    /** A host that rejects the login has answered. The apply's refresh reports that failure. */
+    private static boolean answers(ReadContext assumed, Address host) throws InterruptedException {
+        try {
+            assumed.connectReadOnly(host);
+            return true;
+        } catch (RemoteException | UserError failure) {
+            return !NoAnswerException.isCauseOf(failure);
+        }
     }
 
     /**

@@ -39,7 +39,7 @@ record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) i
         try {
             return hosts.connectReadOnly(host, outputs, witness);
         } catch (RemoteException failure) {
-            if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(host)) {
+            if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(state, host)) {
                 noteSilence(host, FailureMessage.of(failure));
             }
             throw failure;
@@ -53,7 +53,7 @@ record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) i
     }
 
     /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */
-    private boolean hasAnsweredBefore(Address host) {
+    static boolean hasAnsweredBefore(State state, Address host) {
         return state.resource(host).filter(SilenceWatch::wasCompleted).isPresent()
                 && state.resources().values().stream()
                         .anyMatch(stored -> isPartOf(host, stored) && wasCompleted(stored));

@@ -12,9 +12,12 @@ import java.util.Optional;
  * One change of a run, as the history stores it. It names what changed, and never holds a value.
  *
  * @param attributes the names of the attributes that an update or a replacement changes
- * @param detail the former address of a moved resource or the title of a step, and otherwise empty
+ * @param detail the former address of a moved resource, the title of a step, {@code deferred} for a change that waits
+ *     for a silent host, and otherwise empty
  */
 public record RunChange(Action action, Address address, List<String> attributes, String detail, Progress progress) {
+
+    private static final String DEFERRED = "deferred";
 
     /** What a run does to a resource. */
     public enum Action {
@@ -60,6 +63,15 @@ public record RunChange(Action action, Address address, List<String> attributes,
     /** Returns a change that has not started. */
     public static RunChange of(Action action, Address address, String detail) {
         return new RunChange(action, address, List.of(), detail, Progress.NOT_STARTED);
+    }
+
+    /** Returns a change that the run leaves to a later one, because a host does not answer. */
+    public static RunChange deferred(Action action, Address address, List<String> attributes) {
+        return new RunChange(action, address, attributes, DEFERRED, Progress.NOT_STARTED);
+    }
+
+    public boolean wasDeferred() {
+        return detail.equals(DEFERRED);
     }
 
     public RunChange withProgress(Progress newProgress) {

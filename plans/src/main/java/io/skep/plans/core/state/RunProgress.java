@@ -102,7 +102,7 @@ public final class RunProgress {
     List<RunChange> applyTo(List<RunChange> planned) {
         if (outcome == Outcome.SUCCEEDED) {
             return planned.stream()
-                    .map(change -> change.withProgress(Progress.DONE))
+                    .map(change -> change.wasDeferred() ? change : change.withProgress(Progress.DONE))
                     .toList();
         }
         Set<Address> updated = stateUpdates.stream().map(RunChange::address).collect(Collectors.toSet());

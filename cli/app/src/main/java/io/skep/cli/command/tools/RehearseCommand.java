@@ -78,8 +78,9 @@ public final class RehearseCommand extends TopologyCommand {
             return session.planner().failureExitCode();
         }
         session.planner().show(plan.get(), state.outputs());
-        if (options.planning().expectsNoChanges() && !PlanView.hasNoChanges(plan.get(), state.outputs())) {
-            session.reporter().hint("The plan has changes, but -expect-no-changes is set. Nothing was rehearsed.");
+        if (options.planning().expectsNoChanges() && !PlanView.isUnchanged(plan.get(), state.outputs())) {
+            session.reporter()
+                    .hint(PlanView.unexpectedChanges(plan.get(), state.outputs()) + " Nothing was rehearsed.");
             return ExitCode.CHANGES;
         } else if (plan.get().steps().isEmpty()) {
             session.reporter().hint("There is nothing to rehearse.");

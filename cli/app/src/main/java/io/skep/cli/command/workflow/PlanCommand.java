@@ -32,7 +32,7 @@ public final class PlanCommand extends TopologyCommand {
 
     @Option(
             names = "--detailed-exitcode",
-            description = "Exit with 2 if there are changes, and with 0 if there are none.")
+            description = "Exit with 2 if there are changes or a host does not answer, and otherwise with 0.")
     private boolean detailedExitCode;
 
     @Option(names = "--destroy", description = "Plan to destroy everything.")
@@ -54,7 +54,6 @@ public final class PlanCommand extends TopologyCommand {
         }
         Plan plan = planned.get();
         SortedMap<String, Value> priorOutputs = session.planner().priorOutputs();
-        boolean unchanged = PlanView.hasNoChanges(plan, priorOutputs);
         if (skipPreflight) {
             session.planner().show(plan, priorOutputs);
         } else {
@@ -68,10 +67,10 @@ public final class PlanCommand extends TopologyCommand {
                     session.types(),
                     session.backend().encryption());
         }
-        if (!unchanged || file.isPresent()) {
+        if (!PlanView.hasNoChanges(plan, priorOutputs) || file.isPresent()) {
             session.reporter().hint(nextStepHint(plan, file));
         }
-        return (detailedExitCode || options.planning().expectsNoChanges()) && !unchanged
+        return (detailedExitCode || options.planning().expectsNoChanges()) && !PlanView.isUnchanged(plan, priorOutputs)
                 ? ExitCode.CHANGES
                 : ExitCode.SUCCESS;
     }

@@ -3,6 +3,9 @@ package io.skep.cli.view.plan;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.creation.Creations;
+import io.skep.plans.core.deferral.Deferral;
+import io.skep.plans.core.deferral.Omissions;
+import io.skep.plans.core.deferral.OmittedChange;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle.SkipDestroy;
@@ -49,6 +52,34 @@ public final class JsonFragments {
             case Change.Delete _ -> List.of("delete");
             case Change.Forget _ -> List.of("forget");
         };
+    }
+
+    /** Adds to an object the keys that say what a plan could not see, and what it leaves out. */
+    public static JsonWriter.Fields withOmissions(JsonWriter.Fields fields, Omissions omissions) {
+        return fields.with("silent_hosts", texts(omissions.silentHosts()))
+                .withEach(
+                        "deferred_changes",
+                        omissions.deferred(),
+                        deferral -> omitted(deferral.change())
+                                .with("reason", deferral.reason())
+                                .with("waits_for", texts(deferral.waitsFor()))
+                                .with(
+                                        "holds_back",
+                                        texts(omissions.heldBackBy(deferral).stream()
+                                                .map(Deferral::address)
+                                                .toList())))
+                .withEach("unselected_changes", omissions.unselected(), JsonFragments::omitted);
+    }
+
+    private static JsonWriter.Fields omitted(OmittedChange change) {
+        return JsonWriter.object()
+                .with("address", change.address().toString())
+                .with("action", change.action().name().toLowerCase(Locale.ROOT))
+                .with("attributes", change.fields());
+    }
+
+    private static List<String> texts(List<Address> addresses) {
+        return addresses.stream().map(Address::toString).toList();
     }
 
     public static JsonWriter.Fields resource(Address address) {

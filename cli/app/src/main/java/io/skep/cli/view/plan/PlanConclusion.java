@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.message.DiagnosticsView;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.Wording;
@@ -11,7 +12,7 @@ import io.skep.swarm.rules.MovingTags;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Renders the end of a plan, which stands right above the question: the impact, the warnings and the totals. */
+/** Renders the end of a plan, which stands right above the question: what the plan leaves out, the impact, the warnings and the totals. */
 public final class PlanConclusion {
     private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
     private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
@@ -25,26 +26,45 @@ public final class PlanConclusion {
         AnsiStyle style = diagnostics.style();
         String accepted = detail == PlanDetail.FULL ? acceptances(plan, style) : "";
         String warnings = diagnostics.warningsOf(plan);
+        String omitted = OmissionsView.render(plan.omissions(), style, width);
         if (plan.isEmpty()) {
-            return accepted + warnings + style.bold(style.green(NO_CHANGES)) + "\n" + movingTags(plan, width);
+            String sentence = plan.omissions().isEmpty()
+                    ? style.bold(style.green(NO_CHANGES))
+                    : width.wrapMessage(style.bold(sentence(plan)));
+            return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             return accepted
                     + warnings
                     + width.wrapMessage(
                             style.bold(REFRESH_ONLY) + " Applying it saves the refreshed values to the state.\n");
         }
-        return accepted + ImpactView.render(plan, style, detail, width) + warnings + style.bold("Plan: ")
+        return omitted + accepted + ImpactView.render(plan, style, detail, width) + warnings + style.bold("Plan: ")
                 + PlanSummary.of(plan).plannedText() + ".\n";
     }
 
     /** Returns the sentence that sums up a plan. */
     public static String sentence(Plan plan) {
         if (plan.isEmpty()) {
-            return NO_CHANGES;
+            return withoutActions(plan.omissions());
         }
         return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
                 ? REFRESH_ONLY
                 : "Plan: " + PlanSummary.of(plan).plannedText() + ".";
+    }
+
+    /** The sentence has no name in it, because Markdown shows it unescaped. */
+    private static String withoutActions(Omissions omissions) {
+        if (!omissions.deferred().isEmpty()) {
+            return "Nothing to apply now, and "
+                    + Wording.count(omissions.deferred().size(), "change") + " deferred.";
+        } else if (!omissions.silentHosts().isEmpty()) {
+            return "Nothing to apply now, but "
+                    + Wording.count(omissions.silentHosts().size(), "host") + " could not be checked.";
+        }
+        return omissions.unselected().isEmpty()
+                ? NO_CHANGES
+                : "No changes to the selected resources, and "
+                        + Wording.count(omissions.unselected().size(), "change") + " left out.";
     }
 
     private static String movingTags(Plan plan, TextWidth width) {

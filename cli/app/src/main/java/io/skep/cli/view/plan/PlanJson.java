@@ -2,6 +2,7 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
@@ -71,11 +72,13 @@ public final class PlanJson {
                 .toList();
         document.withIf(!hooks.isEmpty(), "hooks", hooks);
         Sources sources = TopologySources.of(plan);
-        return document.with("impact", ImpactJson.of(plan))
+        Omissions omissions = plan.omissions();
+        return JsonFragments.withOmissions(document, omissions)
+                .with("impact", ImpactJson.of(plan))
                 .withEach("warnings", plan.warnings(), warning -> JsonFragments.diagnostic(warning, sources))
                 .withEach("accepted_warnings", plan.acceptances(), PlanJson::acceptance)
                 .with("applyable", !plan.isEmpty())
-                .with("complete", true)
+                .with("complete", omissions.isEmpty())
                 .with("errored", false);
     }
 

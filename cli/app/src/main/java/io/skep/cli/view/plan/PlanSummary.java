@@ -5,10 +5,10 @@ import io.skep.plans.core.plan.Plan;
 import java.util.List;
 
 /**
- * The number of resources that a plan adds, changes, destroys, forgets and imports. A replaced resource counts as both
+ * The number of resources that a plan adds, changes, destroys, forgets, imports and defers. A replaced resource counts as both
  * added and destroyed. Reading a data source is not counted.
  */
-public record PlanSummary(int add, int change, int destroy, int forget, int imports) {
+public record PlanSummary(int add, int change, int destroy, int forget, int imports, int deferred) {
 
     /** Counts the changes and imports of a plan. */
     public static PlanSummary of(Plan plan) {
@@ -18,7 +18,8 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 changes.change(),
                 changes.destroy(),
                 changes.forget(),
-                plan.metadata().imports().size());
+                plan.metadata().imports().size(),
+                plan.omissions().deferred().size());
     }
 
     static PlanSummary of(List<Change> changes) {
@@ -44,23 +45,32 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 case Change.Forget _ -> forget++;
             }
         }
-        return new PlanSummary(add, change, destroy, forget, /* imports= */ 0);
+        return new PlanSummary(add, change, destroy, forget, /* imports= */ 0, /* deferred= */ 0);
     }
 
     /** Returns the summary of a plan, such as {@code 3 to add, 1 to change, 0 to destroy}. */
     public String plannedText() {
         return importPrefix(" to import") + add + " to add, " + change + " to change, " + destroy + " to destroy"
-                + forgetSuffix(" to forget");
+                + forgetSuffix(" to forget") + deferredSuffix();
     }
 
     /** Returns the summary of a completed apply, such as {@code 3 added, 1 changed, 0 destroyed}. */
     public String appliedText() {
         return importPrefix(" imported") + add + " added, " + change + " changed, " + destroy + " destroyed"
-                + forgetSuffix(" forgotten");
+                + forgetSuffix(" forgotten") + deferredSuffix();
+    }
+
+    /** Returns the words that announce the end of an operation whose steps have all succeeded. */
+    public String completion(String operation) {
+        return operation + (deferred == 0 ? " complete!" : " finished in part.");
     }
 
     private String importPrefix(String label) {
         return imports == 0 ? "" : imports + label + ", ";
+    }
+
+    private String deferredSuffix() {
+        return deferred == 0 ? "" : ", " + deferred + " deferred";
     }
 
     private String forgetSuffix(String label) {

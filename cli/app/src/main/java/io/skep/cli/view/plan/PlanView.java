@@ -118,6 +118,19 @@ public final class PlanView {
         return plan.isEmpty() && new OutputComparison(plan.lineage()).allEqual(priorOutputs, plan.outputs());
     }
 
+    /** Returns whether the plan has no changes, and has read every host. Only then is the cluster known to be unchanged. */
+    public static boolean isUnchanged(Plan plan, SortedMap<String, Value> priorOutputs) {
+        return hasNoChanges(plan, priorOutputs)
+                && plan.omissions().silentHosts().isEmpty();
+    }
+
+    /** Returns why {@code -expect-no-changes} rejects a plan that is not {@link #isUnchanged}, as a sentence. */
+    public static String unexpectedChanges(Plan plan, SortedMap<String, Value> priorOutputs) {
+        return hasNoChanges(plan, priorOutputs)
+                ? "-expect-no-changes is set, but " + OmissionsView.silence(plan.omissions()) + "."
+                : "The plan has changes, but -expect-no-changes is set.";
+    }
+
     /**
      * Returns the drift to show. Like Terraform, omits changed attributes of a provider's resource unless the plan acts
      * on that resource or is refresh-only. Such drift is often a side effect: for example, attaching a disk changes the

@@ -93,7 +93,8 @@ public final class JsonProgress implements ProgressDisplay {
                 "info",
                 "Plan: " + summary.plannedText(),
                 "change_summary",
-                summaryFields(summary, "plan").with("impact", ImpactJson.of(plan)));
+                JsonFragments.withOmissions(
+                        summaryFields(summary, "plan").with("impact", ImpactJson.of(plan)), plan.omissions()));
         JsonWriter.Fields outputs = PlanJson.outputActions(plan, priorOutputs);
         if (!outputs.map().isEmpty()) {
             printOutputs(outputs);
@@ -111,7 +112,7 @@ public final class JsonProgress implements ProgressDisplay {
     public synchronized void applyCompleted(PlanSummary summary, String operation) {
         writeLine(
                 "info",
-                "Apply complete! Resources: " + summary.appliedText(),
+                summary.completion("Apply") + " Resources: " + summary.appliedText(),
                 "change_summary",
                 summaryFields(summary, operation));
     }

@@ -6,6 +6,7 @@ import io.skep.cli.view.message.HostMessages;
 import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.HookRunsView;
 import io.skep.cli.view.plan.ImpactView;
+import io.skep.cli.view.plan.OmissionsView;
 import io.skep.cli.view.plan.PlanConclusion;
 import io.skep.cli.view.plan.PlanDetail;
 import io.skep.cli.view.plan.PlanSection;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
  *
  * @param topology the topology's name
  * @param conclusion the sentence that sums up the plan
- * @param impact the topics of the plan's impact, followed by a topic that lists the hooks that will run
+ * @param impact the changes that the plan leaves out, the topics of its impact, and the hooks that will run
  * @param warnings the plan's warnings, with the most serious last. Each warning's {@code detail} is the complete text to
  *     show: it already includes the position in the topology, and the hint.
  * @param sections the changes, as text with ANSI color codes. The renderers use those codes to tell skep's own symbols,
@@ -57,7 +58,8 @@ public record PlanReview(
         List<Diagnostic> warnings = HostMessages.forPlan(plan).groupWarnings(plan.warnings()).stream()
                 .map(PlanReview::toShown)
                 .toList();
-        List<ImpactView.Topic> impact = new ArrayList<>(ImpactView.topics(plan, detail));
+        List<ImpactView.Topic> impact = new ArrayList<>(OmissionsView.topics(plan.omissions()));
+        impact.addAll(ImpactView.topics(plan, detail));
         HookRunsView.topic(plan, detail).ifPresent(impact::add);
         return new PlanReview(
                 ControlCharacters.escapeName(plan.topology()),

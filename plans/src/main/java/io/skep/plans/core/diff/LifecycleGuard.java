@@ -1,4 +1,4 @@
-package io.skep.plans.core.plan;
+package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
@@ -10,10 +10,10 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
 /** Rejects the changes that a resource's {@code lifecycle} block makes impossible. Has no side effects. */
-record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle) {
+public record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle) {
 
     /** Returns an error if the change is not allowed. */
-    Optional<Diagnostic> check(Change change) {
+    public Optional<Diagnostic> check(Change change) {
         return change instanceof Change.Replace replace ? checkCreateBeforeDestroy(replace) : Optional.empty();
     }
 

@@ -1,0 +1,219 @@
+package io.skep.cli.scenarios.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests which changes a silent host blocks (guarantee 24). */
+@Tag("long")
+class DeferredChangesTest extends SilentHostFixture {
+
+    private static final String DATABASE = """
+            volume "db" { host = host.c }
+            secret "password" { content = "one" }
+            service "db" {
+              image         = "postgres:17"
+              resolve_image = "never"
+              secret { source = secret.password.name }
+              mount {
+                source = volume.db.name
+                target = "/data"
+              }
+            }
+            """;
+
+    @Test
+    void a_release_and_a_new_service_go_out() throws IOException {
+        declare(DATABASE);
+        applyAndSilence();
+        edit("web:1", "web:2");
+        edit("# web", "replicas = 3");
+        write("api.hcl", "service \"api\" {\n image = \"api:1\"\n resolve_image = \"never\"\n}\n");
+
+        assertThat(apply(0)).contains("1 added, 1 changed, 0 destroyed.");
+
+        assertThat(succeed("ps")).contains("web:2", "api:1");
+        world.bringBack("c");
+        assertNoChanges();
+    }
+
+    @Test
+    void a_service_moves_away_from_the_silent_host() throws IOException {
+        declare("");
+        edit("# web", "host = host.c");
+        applyAndSilence();
+        edit("host = host.c", "host = host.a");
+
+        apply(0);
+
+        assertThat(succeed("ps")).containsPattern("web\\S* .* a .*running");
+    }
+
+    @Test
+    void a_server_joins_although_a_firewall_cannot_admit_it_yet() throws IOException {
+        declare("");
+        edit("# more", "firewall {}");
+        applyAndSilence();
+        write("d.hcl", manager("d").replace("manager", "worker").replace("# more", "firewall {}"));
+
+        assertThat(skep.run("apply", "-auto-approve").out()).contains("Join d");
+
+        assertThat(world.engine("d").member().state()).isEqualTo("active");
+        assertCatchesUp();
+    }
+
+    @Test
+    void a_setting_is_created_edited_and_removed_only_on_the_hosts_that_answer() throws IOException {
+        declare(file("edited", "old") + file("removed", "old"));
+        applyAndSilence();
+        declare(file("edited", "new") + file("created", "new"));
+        edit("web:1", "web:2");
+        edit("# web", "depends_on = [file.edited, file.created]");
+
+        assertThat(deferred()).containsExactly("file.created[\"c\"]", "file.edited[\"c\"]", "file.removed[\"c\"]");
+        apply(6);
+
+        assertThat(succeed("ps")).contains("web:2");
+        assertThat(world.file("a", "/etc/edited")).contains("new");
+        assertThat(world.file("c", "/etc/edited")).contains("old");
+        assertCatchesUp();
+        assertThat(world.file("c", "/etc/created")).contains("new");
+        assertThat(world.file("c", "/etc/removed")).isEmpty();
+    }
+
+    @Test
+    void a_setting_that_only_the_silent_host_gets_holds_back_its_dependents() throws IOException {
+        declare("");
+        applyAndSilence();
+        declare(file("only", "new").replace("path", "hosts = [host.c]\n path"));
+        edit("web:1", "web:2");
+        edit("# web", "depends_on = [file.only]");
+
+        assertThat(apply(6)).contains("holds back ~ service.web (image): it needs the change to file.only[\"c\"].");
+
+        assertCatchesUp();
+    }
+
+    @Test
+    void an_unchanged_sensitive_or_ignored_value_is_no_deferred_change() throws IOException {
+        skep = skep.with(Map.of("SKEP_VAR_token", "first-token"));
+        declare("variable \"token\" { sensitive = true }\n" + file("token", "${var.token}")
+                + file("seed", "old").replace("path", "lifecycle { ignore_changes = [content] }\n path"));
+        applyAndSilence();
+        edit("\"old\"", "\"new\"");
+        assertThat(deferred()).isEmpty();
+
+        skep = skep.with(Map.of("SKEP_VAR_token", "second-token"));
+        assertThat(deferred()).containsExactly("file.token[\"c\"]");
+        assertThat(apply(6)).doesNotContain("first-token", "second-token");
+    }
+
+    @Test
+    void a_node_gets_its_labels_without_the_drain_for_its_deferred_engine() throws IOException {
+        declare("");
+        applyAndSilence();
+        editEngineOfC();
+        assertThat(deferred()).containsExactly("engine.c", "node.c");
+
+        edit("swarm { role = \"manager\" } # node c", "swarm {\n role = \"manager\"\n labels = { rack = \"1\" }\n}");
+        assertThat(apply(6)).contains("1 changed, 0 destroyed, 1 deferred").doesNotContain("Drain");
+
+        assertCatchesUp();
+    }
+
+    @Test
+    void a_move_of_a_volume_holds_back_its_service_and_names_the_flag() throws IOException {
+        declare(DATABASE);
+        applyAndSilence();
+        edit("host = host.c", "host = host.a");
+        edit("postgres:17", "postgres:18");
+
+        assertThat(apply(6)).contains("~ volume.db (host", "add -lost=c.", "holds back ~ service.db (image)");
+
+        assertCatchesUp();
+    }
+
+    @Test
+    void a_secret_is_rotated_and_its_old_version_stays_for_a_deferred_service() throws IOException {
+        declare(DATABASE);
+        edit("# web", "secret { source = secret.password.name }");
+        applyAndSilence();
+        edit("host = host.c", "host = host.a");
+        edit("\"one\"", "\"two\"");
+
+        assertThat(apply(6)).contains("Update service web", "secret.password~1: service.db still uses it.");
+
+        assertThat(deferred()).containsExactly("secret.password~1", "service.db", "volume.db");
+        assertCatchesUp();
+    }
+
+    @Test
+    void what_a_deferred_service_still_uses_is_not_destroyed() throws IOException {
+        declare(DATABASE);
+        applyAndSilence();
+        edit("host = host.c", "host = host.a");
+        edit("secret { source = secret.password.name }", "");
+        edit("secret \"password\" { content = \"one\" }", "");
+
+        assertThat(apply(6)).contains("- secret.password: service.db still uses it.");
+
+        assertCatchesUp();
+    }
+
+    @Test
+    void what_refers_to_a_deferred_new_resource_waits_for_its_value() throws IOException {
+        declare("output \"version\" { value = engine.c.version }\n");
+        applyAndSilence();
+        String version = succeed("output", "version");
+        write("cache.hcl", """
+                volume "cache" { host = host.c }
+                config "names" { content = volume.cache.name }
+                output "cache" { value = "in ${volume.cache.name}" }
+                """);
+        edit("web:1", "web:2");
+
+        apply(6);
+
+        assertThat(deferred()).contains("volume.cache", "config.names");
+        assertThat(succeed("output", "version")).isEqualTo(version);
+        assertCatchesUp();
+        assertThat(succeed("output", "cache")).contains("in cache");
+    }
+
+    @Test
+    void a_deferred_replacement_is_part_of_the_command_that_catches_up() throws IOException {
+        declare(file("motd", "hello"));
+        applyAndSilence();
+
+        assertThat(apply(6, "-replace=file.motd[\"c\"]")).contains("apply '-replace=file.motd[\"c\"]'`");
+    }
+
+    @Test
+    void a_silent_host_can_still_be_removed_and_the_cluster_destroyed() throws IOException {
+        declare("");
+        applyAndSilence();
+        edit(manager("c"), "");
+
+        assertThat(apply(0, "-strict")).doesNotContain("Deferred");
+
+        assertNoChanges();
+        world.takeDown("b");
+        succeed("destroy", "-auto-approve");
+    }
+
+    @Test
+    void without_a_quorum_nothing_is_planned() throws IOException {
+        declare("");
+        applyAndSilence();
+        world.takeDown("b");
+
+        assertThat(output(1, "plan")).contains("Resource is unreachable");
+    }
+
+    private static String file(String name, String content) {
+        return "file \"%s\" {\n path = \"/etc/%s\"\n content = \"%s\"\n}\n".formatted(name, name, content);
+    }
+}

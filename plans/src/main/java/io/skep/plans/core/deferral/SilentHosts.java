@@ -1,0 +1,115 @@
+package io.skep.plans.core.deferral;
+
+import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.OnHosts;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.PlanWarnings;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The hosts that did not answer a plan's refresh, and what the plan assumes about them. Has no side effects. */
+public final class SilentHosts {
+    private static final Address SWARM = Address.of(Kinds.SWARM, "cluster");
+
+    private final PlanInputs inputs;
+    private final SortedMap<Address, String> reasons = new TreeMap<>();
+
+    public SilentHosts(PlanInputs inputs) {
+        this.inputs = inputs;
+        inputs.state()
+                .resources()
+                .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
+                .keySet()
+                .forEach(host -> whySilent(host).ifPresent(reason -> reasons.put(host, reason)));
+    }
+
+    private Optional<String> whySilent(Address host) {
+        return isPoweredOff(host)
+                ? Optional.of("its machine is stopped")
+                : Silence.reason(inputs.observed().getOrDefault(host, new Observed.Absent()));
+    }
+
+    /** An apply starts a machine that is stopped, unless the user has given it up. */
+    private boolean isPoweredOff(Address host) {
+        return inputs.options().lostHosts().contains(host)
+                && inputs.observed(host).isStopped();
+    }
+
+    /** Returns all silent hosts. */
+    public SortedSet<Address> all() {
+        return Collections.unmodifiableSortedSet(new TreeSet<>(reasons.keySet()));
+    }
+
+    /** Returns the silent hosts whose machines the given changes neither create, replace nor remove. */
+    public List<Address> remaining(Function<Address, Change> changes) {
+        return reasons.keySet().stream()
+                .filter(host ->
+                        changes.apply(host) instanceof Change.NoOp || changes.apply(host) instanceof Change.Update)
+                .toList();
+    }
+
+    /** Returns whether the plan works around silent hosts. It cannot if the managers have no quorum. */
+    public boolean canBeWorkedAround() {
+        return !reasons.isEmpty()
+                && inputs.options().usesTopology()
+                && !(inputs.observed().get(SWARM) instanceof Observed.Unreachable);
+    }
+
+    /**
+     * Returns the values that the state has for a resource, if it could not be read because its host is silent. Returns
+     * empty for any other resource.
+     *
+     * @param spec the desired spec, as far as it is resolved
+     */
+    public Optional<Observed.Present> recorded(Address address, Entries spec) {
+        if (!canBeWorkedAround() || !(isOnSilentHost(address, spec) || isPoweredOff(address))) {
+            return Optional.empty();
+        }
+        return inputs.stored(address)
+                .map(stored -> new Observed.Present(
+                        inputs.maskedStoredSpec(address).with(ResourceState.DECLARED_BY, Value.NOTHING),
+                        stored.outputs()));
+    }
+
+    private boolean isOnSilentHost(Address address, Entries spec) {
+        if (address.is(Kinds.HOST) || !(inputs.observed().get(address) instanceof Observed.Unreachable)) {
+            return false;
+        }
+        ResourceType type = inputs.types().of(address);
+        return Stream.concat(inputs.stored(address).map(ResourceState::spec).stream(), Stream.of(spec))
+                .flatMap(either -> OnHosts.hostsOf(type, address, either).stream())
+                .anyMatch(reasons::containsKey);
+    }
+
+    /** Returns the hazard of a silent host that stays in the topology. */
+    public Diagnostic hazard(Address host) {
+        String name = host.label();
+        String hint = inputs.options().lostHosts().contains(host)
+                ? "Remove or replace " + host + " in the topology, or run `skep apply` when it answers again."
+                : "When " + name
+                        + " answers again, run `skep apply`. If it is lost for good, `skep status` shows how to"
+                        + " go on with -lost=" + name + ".";
+        return PlanWarnings.HOST_SILENT
+                .about(
+                        host,
+                        host + " does not answer (" + reasons.get(host) + "). This plan assumes that it is as the state"
+                                + " has it, and defers the changes that need it.")
+                .withHint(hint);
+    }
+}
