@@ -1,6 +1,7 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * The result of looking for an image on its builder and then on the nodes.
  *
  * @param failures why some engines could not be asked
- * @param askedAllNodes whether every node answered
+ * @param askedAllNodes whether every node answered, except silent ones as long as the builder can replace their copies
  */
 record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean askedAllNodes) {
     static ImageSearch run(ReadContext context, ImageName image, ImageOutputs built) throws InterruptedException {
@@ -29,6 +30,7 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
         List<EngineLocation> locations = locations(context, built);
         List<String> failures = new ArrayList<>();
         boolean askedAllNodes = true;
+        boolean builderAnswers = true;
         for (int index = 0; index < locations.size(); index++) {
             EngineLocation location = locations.get(index);
             try {
@@ -40,7 +42,8 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
                 }
             } catch (RemoteException e) {
                 failures.add(ErrorText.of(e));
-                askedAllNodes &= !nodes.contains(location);
+                builderAnswers &= !location.equals(built.builder());
+                askedAllNodes &= !nodes.contains(location) || (builderAnswers && NoAnswerException.isCauseOf(e));
             }
         }
         return new ImageSearch(Optional.empty(), failures, askedAllNodes);

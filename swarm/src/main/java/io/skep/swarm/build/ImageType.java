@@ -135,7 +135,10 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         return List.of(ImageOutputs.NAME);
     }
 
-    /** An image exists as long as its builder or any node has it. A failed read never counts as a missing image. */
+    /**
+     * An image exists as long as its builder or any node has it. A failed read never counts as a missing image, but a copy
+     * on a silent node is of no use to the others, so the builder makes another.
+     */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         ImageOutputs built = ImageOutputs.of(target.outputs());
@@ -413,7 +416,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             ImageSpec image = ImageSpec.of(spec);
             String repository = image.repository().orElseThrow();
             for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
-                if (!context.isBeingRemoved(node)) {
+                if (context.isSilent(node.host())) {
+                    context.progress("note: the image stays on " + node.label() + ", which does not answer");
+                } else if (!context.isBeingRemoved(node)) {
                     new ImagePruner(context, HostEngines.api(context, node)).removeRepository(repository);
                 }
             }

@@ -47,6 +47,10 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
     private static void prune(ApplyContext context, String repository, ImagePruner.Retained retained)
             throws InterruptedException {
         for (EngineLocation node : NodeImagesType.locations(context)) {
+            if (node.host().filter(context::isSilent).isPresent()) {
+                // The node prunes its images when it gets the ones that it has missed.
+                continue;
+            }
             try {
                 // Probe with a read-only request, which fails at once if the host is down. The
                 // writable connection below would wait for the host to boot.

@@ -213,7 +213,7 @@ public final class Managers {
         TreeMap<Address, String> unavailable = new TreeMap<>();
         NavigableSet<Address> stored = storedManagers(context);
         context.cache().get(Successor.class).ifPresent(successor -> stored.add(successor.host()));
-        List<Address> hosts = new ArrayList<>(newestFirst(context, candidateHosts(context, stored)));
+        List<Address> hosts = new ArrayList<>(inOrderOfChoice(context, candidateHosts(context, stored)));
         // Only the failures of the known managers count. Any other candidate is a guess, so its
         // failure proves nothing.
         Collection<Address> authoritative = stored.isEmpty() ? List.copyOf(hosts) : stored;
@@ -320,7 +320,7 @@ public final class Managers {
             throws RemoteException, InterruptedException {
         RemoteException lastError =
                 new RemoteException("skep does not know of any manager of the swarm", /* retryable= */ false);
-        for (Address host : newestFirst(context, candidateHosts(context))) {
+        for (Address host : inOrderOfChoice(context, candidateHosts(context))) {
             EngineReader engine;
             try {
                 engine = openManager(context, host);
@@ -342,15 +342,15 @@ public final class Managers {
     }
 
     /**
-     * Sorts the hosts by API version, newest first. An older engine drops the fields that only
+     * Sorts the hosts by API version, newest first, with the silent ones last. An older engine drops the fields that only
      * newer ones know, so an update through it would erase them, and a plan would not see what an
      * apply has written.
      */
-    private static List<Address> newestFirst(ReadContext context, Collection<Address> hosts) {
+    private static List<Address> inOrderOfChoice(ReadContext context, Collection<Address> hosts) {
+        Comparator<Address> byApiVersion = Comparator.comparing(
+                host -> NodeEngine.of(context.outputs(host.engine())).api());
         return hosts.stream()
-                .sorted(Comparator.comparing((Address host) ->
-                                NodeEngine.of(context.outputs(host.engine())).api())
-                        .reversed())
+                .sorted(Comparator.comparing(context::isSilent).thenComparing(byApiVersion.reversed()))
                 .toList();
     }
 

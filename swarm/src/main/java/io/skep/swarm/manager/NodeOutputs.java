@@ -49,6 +49,11 @@ public record NodeOutputs(
         return context.findByOutput(Kinds.NODE, NODE_ID, id).stream().findFirst();
     }
 
+    /** Like {@link #nodeWithId}, for a node that is to be asked something. Returns empty if its host is silent. */
+    public static Optional<Address> answeringNodeWithId(ReadContext context, String id) {
+        return nodeWithId(context, id).filter(node -> !context.isSilent(node.host()));
+    }
+
     /** Returns the nodes that are managers in the state. */
     public static List<Address> storedManagers(ReadContext context) {
         return List.copyOf(context.findByOutput(Kinds.NODE, "role", NodeSpec.MANAGER));

@@ -120,12 +120,14 @@ final class NetworkRemover {
     }
 
     /**
-     * Waits until a network is gone from every node. If it were recreated earlier, its subnet would still be in use
+     * Waits until a network is gone from every node that answers. If it were recreated earlier, its subnet would still be in use
      * there.
      */
     static void awaitRemovalOnNodes(ApplyContext context, String name, String id) throws InterruptedException {
         for (Address node : context.outputs(Kinds.NODE).keySet()) {
-            awaitRemovalOnNode(context, node, name, id);
+            if (!context.isSilent(node.host())) {
+                awaitRemovalOnNode(context, node, name, id);
+            }
         }
     }
 

@@ -49,13 +49,16 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
         List<NodeView> remaining = managers.stream()
                 .filter(manager -> !drain.selected().containsValue(manager.id()))
                 .toList();
-        long reachable = remaining.stream().filter(NodeView::isReachable).count();
+        long reachable = remaining.stream()
+                .filter(manager ->
+                        manager.isReachable() && !drain.silentManagers().contains(manager.id()))
+                .count();
         boolean losesQuorum = remaining.size() < managers.size() && reachable <= managers.size() / 2;
         // The only manager may be unavailable for the duration of a restart.
         if (losesQuorum && !(restart && remaining.isEmpty())) {
             return Optional.of("without " + selectedNames() + ", only " + reachable + " of " + managers.size()
                     + " managers would be reachable, which is not a quorum. "
-                    + (restart
+                    + (restart || !drain.silentManagers().isEmpty()
                             ? "Bring the other managers back online first"
                             : "To stop all hosts together, run the command with -all"));
         }

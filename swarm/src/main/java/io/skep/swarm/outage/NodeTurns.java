@@ -73,7 +73,10 @@ final class NodeTurns {
         }
         Node first = steps.all().getFirst();
         if (context.change(node) instanceof Change.Replace) {
-            Turn.Kind kind = isMember(node) && !wasLeftDrained(node) ? Turn.Kind.REPLACEMENT : Turn.Kind.RECOVERY;
+            boolean inService = isMember(node)
+                    && !wasLeftDrained(node)
+                    && !context.silentHosts().contains(node.host());
+            Turn.Kind kind = inService ? Turn.Kind.REPLACEMENT : Turn.Kind.RECOVERY;
             return Optional.of(new Turn(node, kind, first, steps.backInService()));
         } else if (context.change(node) instanceof Change.Delete) {
             // ManagerTurns orders the removal of a manager.

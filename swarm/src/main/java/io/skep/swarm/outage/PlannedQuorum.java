@@ -35,6 +35,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
     /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
     static boolean isReachable(PlanContext context, Address node) {
         return context.observed(node.host()) instanceof Observed.Present
+                && !context.silentHosts().contains(node.host())
                 && context.observed(node) instanceof Observed.Present observed
                 && ObservedNode.of(observed.values()).isWorking();
     }

@@ -38,7 +38,8 @@ final class QuorumCheck {
             if (context.observed(node) instanceof Observed.Present present
                     && NodeSpec.of(present.values()).isManager()) {
                 managers.add(node);
-                if (ObservedNode.of(present.values()).isWorking() || isBroughtBack(node)) {
+                boolean answers = !context.silentHosts().contains(node.host());
+                if ((answers && ObservedNode.of(present.values()).isWorking()) || isBroughtBack(node)) {
                     reachable.add(node);
                 }
             }

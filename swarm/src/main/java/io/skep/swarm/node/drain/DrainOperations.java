@@ -1,12 +1,14 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -14,6 +16,7 @@ import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.service.placement.Placement;
@@ -22,8 +25,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Plans {@code skep drain}, {@code skep activate} and the drain before a host is shut down. An instance describes what
@@ -31,17 +37,21 @@ import java.util.TreeMap;
  *
  * @param nodes all nodes as the managers report them
  * @param selected the IDs of the selected nodes, by their addresses of kind {@code node}
- * @param refusalReasons the reasons why draining all selected nodes would leave a service short of tasks; empty if it would
- *     not
+ * @param silentManagers the IDs of the other managers whose hosts do not answer. They are tried only if a manager is
+ *     selected.
+ * @param refusalReasons the reasons why draining all selected nodes would leave a service short of tasks, or take a
+ *     manager out of service that the swarm cannot spare
  * @param warnings warnings about the data that tasks would leave behind on the selected nodes
  */
 public record DrainOperations(
         List<NodeView> nodes,
         SortedMap<Address, String> selected,
+        Set<String> silentManagers,
         List<String> refusalReasons,
         List<Diagnostic> warnings) {
     public DrainOperations {
         nodes = List.copyOf(nodes);
+        silentManagers = Set.copyOf(silentManagers);
         refusalReasons = List.copyOf(refusalReasons);
         warnings = List.copyOf(warnings);
     }
@@ -62,7 +72,10 @@ public record DrainOperations(
         List<NodeView> nodes = manager.nodes();
         List<DisplacedService> displaced = DisplacedService.findAll(manager, context, selected.values());
         List<NodeView> remaining = excluding(nodes, selected.values());
+        boolean selectsManager = countManagers(remaining) < countManagers(nodes);
+        List<NodeView> silent = selectsManager ? findSilentManagers(context, remaining) : List.of();
         List<String> refusalReasons = noOtherNodeReason(nodes, selected.values())
+                .or(() -> noSpareManagerReason(nodes, remaining, silent))
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
                         .flatMap(service ->
@@ -74,10 +87,49 @@ public record DrainOperations(
         return new DrainOperations(
                 nodes,
                 selected,
+                silent.stream().map(NodeView::id).collect(Collectors.toSet()),
                 refusalReasons,
                 displaced.stream()
                         .flatMap(service -> service.warning(context, remaining).stream())
                         .toList());
+    }
+
+    /** The managers list a node as reachable for a while after its host has failed, so each host is tried. */
+    private static List<NodeView> findSilentManagers(ReadContext context, List<NodeView> nodes)
+            throws InterruptedException {
+        List<NodeView> managers = nodes.stream().filter(NodeView::isManager).toList();
+        List<Boolean> silent = FanOut.map(managers, manager -> isSilent(context, manager));
+        return IntStream.range(0, managers.size())
+                .filter(silent::get)
+                .mapToObj(managers::get)
+                .toList();
+    }
+
+    private static boolean isSilent(ReadContext context, NodeView manager) throws InterruptedException {
+        Optional<Address> node = NodeOutputs.nodeWithId(context, manager.id());
+        try {
+            if (node.isPresent()) {
+                context.connectReadOnly(node.get().host());
+            }
+            return false;
+        } catch (RemoteException failure) {
+            return NoAnswerException.isCauseOf(failure);
+        }
+    }
+
+    private static Optional<String> noSpareManagerReason(
+            List<NodeView> all, List<NodeView> remaining, List<NodeView> silent) {
+        long inService = countManagers(remaining) - silent.size();
+        if (silent.isEmpty() || inService > countManagers(all) / 2) {
+            return Optional.empty();
+        }
+        String names = silent.stream().map(NodeView::displayName).collect(Collectors.joining(", "));
+        return Optional.of("there is no answer from " + names + ", so only " + inService + " of " + countManagers(all)
+                + " managers would stay in service");
+    }
+
+    private static long countManagers(List<NodeView> nodes) {
+        return nodes.stream().filter(NodeView::isManager).count();
     }
 
     /** Returns which services start extra tasks during a drain, taken from the swarm's upgrade policy. */

@@ -147,6 +147,8 @@ public record RenewAddresses(Address address) implements Step {
     private static void removeRedirects(ApplyContext context) throws RemoteException, InterruptedException {
         for (Address host : context.outputs(Kinds.HOST).keySet()) {
             try {
+                // A writable connection would wait for a silent host to boot.
+                context.connectReadOnly(host);
                 AddressRedirect.removeAll(context.connect(host));
             } catch (RemoteException e) {
                 context.progress(host.label() + ": an iptables redirect for a manager's previous address may remain: "

@@ -45,7 +45,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
     static List<StaleAddress> findAll(ApplyContext context) throws RemoteException, InterruptedException {
         List<StaleAddress> found = new ArrayList<>();
         for (NodeView entry : Managers.execute(context, EngineApi::managerNodes)) {
-            Optional<Address> node = NodeOutputs.nodeWithId(context, entry.id());
+            Optional<Address> node = NodeOutputs.answeringNodeWithId(context, entry.id());
             if (node.isPresent() && !host(entry.raftAddress()).equals(entry.address())) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.get()));
                 detect(entry, membership)

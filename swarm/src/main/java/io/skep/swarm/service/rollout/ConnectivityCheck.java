@@ -166,8 +166,8 @@ final class ConnectivityCheck {
     private static SortedSet<Address> hostsOf(ApplyContext context, RolloutSnapshot snapshot) {
         TreeSet<Address> hosts = new TreeSet<>();
         snapshot.runningTasks()
-                .forEach(task ->
-                        NodeOutputs.nodeWithId(context, task.nodeId()).ifPresent(node -> hosts.add(node.host())));
+                .forEach(task -> NodeOutputs.answeringNodeWithId(context, task.nodeId())
+                        .ifPresent(node -> hosts.add(node.host())));
         return hosts;
     }
 

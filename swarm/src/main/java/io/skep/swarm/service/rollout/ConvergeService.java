@@ -159,7 +159,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         Optional<Address> node = snapshot.tasks().stream()
                 .filter(task ->
                         !LocalVolumeSpec.declaredIn(desired).isEmpty() && (task.isRunning() || task.isComplete()))
-                .flatMap(task -> NodeOutputs.nodeWithId(context, task.nodeId()).stream())
+                .flatMap(task -> NodeOutputs.answeringNodeWithId(context, task.nodeId()).stream())
                 .findFirst();
         if (node.isEmpty()) {
             return;

@@ -46,7 +46,7 @@ final class DnsProbe {
     static void check(ApplyContext context, String name, RolloutSnapshot snapshot) throws InterruptedException {
         for (SwarmTask task : snapshot.runningTasks()) {
             Optional<Address> host =
-                    NodeOutputs.nodeWithId(context, task.nodeId()).map(Address::host);
+                    NodeOutputs.answeringNodeWithId(context, task.nodeId()).map(Address::host);
             if (host.isPresent() && task.pid() > 0) {
                 context.progress(probe(context, name, task.pid(), host.get()));
                 return;
