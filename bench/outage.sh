@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # outage.sh [ROW...]: work on three generic managers, of which one does not answer. The rows are listed in $rows.
 # RUNS=3 prints the median of three releases, and FAULTS=freeze measures only that kind of silence.
+# MEGABYTES=50 makes the database of the restore smaller.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
-rows=(release)
+rows=(release restore)
 
 run() { "$skep" -chdir="$work/cluster" "$@"; }
 
@@ -101,12 +102,71 @@ END
     destroy_hosts
 }
 
+# declare_database INDEX: a service with a backed-up volume on that host. Each host reads the repository from its own disk.
+declare_database() {
+    cat >"$work/cluster/db.hcl" <<END
+variable "password" { sensitive = true }
+volume "db" {
+  host = host.p[$1]
+  backup {
+    repository = "/srv/repository"
+    password   = var.password
+    schedule   = "0 3 29 2 *"
+  }
+}
+service "db" {
+  image         = "web:1"
+  resolve_image = "never"
+  args          = ["sh", "-c", "trap 'exit 0' TERM; sleep 1000 & wait"]
+  mount {
+    source = volume.db.name
+    target = "/data"
+  }
+}
+END
+}
+
+node_id() { on -n "$1" "docker info --format '{{.Swarm.NodeID}}'"; }
+
+# restore_by_hand LOST_NODE NEW_NODE: brings the service "twin" up on p2.
+restore_by_hand() {
+    on -n p2 "docker volume create twin &&
+        RESTIC_PASSWORD=$SKEP_VAR_password restic -r /srv/repository restore latest --target /var/lib/docker/volumes/twin &&
+        docker service update --quiet --constraint-rm node.id==$1 --constraint-add node.id==$2 twin"
+}
+
+restore() {
+    local megabytes=${MEGABYTES:-1024} host lost_node new_node ours by_hand
+    export SKEP_VAR_password=bench-password
+    create_cluster
+    declare_database 0
+    quietly run apply -auto-approve
+    lost_node=$(node_id p0)
+    new_node=$(node_id p2)
+    quietly on p1 "docker service create --quiet --name twin --no-resolve-image --constraint node.id==$lost_node \
+        --mount source=twin,target=/data web:1 sleep 1000"
+    # Like a database's files, these are large and compress to about a half.
+    quietly on p0 "cd /var/lib/docker/volumes/db/_data &&
+        head -c $((megabytes / 2))M /dev/urandom | basenc --base16 | split -b 64M"
+    quietly run volume backup db
+    for host in p1 p2; do
+        on -n p0 tar -C /srv -c repository | on "$host" tar -C /srv -x
+    done
+    silence kill
+    by_hand=$(seconds restore_by_hand "$lost_node" "$new_node")
+    declare_database 1
+    ours=$(seconds run apply -auto-approve '-lost=p[0]')
+    row "Bringing up a lost database of $megabytes MB" "$ours" "$by_hand" 2
+    destroy_hosts
+}
+
 [ $# -gt 0 ] || set -- "${rows[@]}"
 echo "| Work | skep | Baseline | Ratio | Target |"
 echo "|---|--:|--:|--:|--:|"
 for name in "$@"; do
     case $name in
     release) release ;;
+    restore) restore ;;
     *) fail "run outage.sh with any of: ${rows[*]}" ;;
     esac
 done

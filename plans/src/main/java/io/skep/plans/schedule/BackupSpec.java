@@ -39,6 +39,7 @@ public record BackupSpec(
         String timeZone,
         SortedMap<String, Long> keep,
         List<String> command,
+        Optional<List<String>> load,
         Optional<String> service,
         boolean stop,
         Optional<Drill> drill) {
@@ -101,9 +102,13 @@ public record BackupSpec(
                             new Type.ListOf(TEXT, /* ordered= */ true),
                             "A command to run in the task before each backup, such as one that writes a dump into the volume."),
                     Attribute.optional(
+                            "load",
+                            new Type.ListOf(TEXT, /* ordered= */ true),
+                            "The command that loads that dump during a restore. It runs in the service's image on an empty volume, with the snapshot's files at /snapshot. An empty list restores the files as they are."),
+                    Attribute.optional(
                             "service",
                             TEXT,
-                            "The name of the service whose task runs the command and whose image runs the drill, if several mount the volume."),
+                            "The name of the service whose task runs the command and whose image runs load and the drill, if several mount the volume."),
                     Attribute.defaulted(
                             "stop",
                             new Type.Bool(),
@@ -141,7 +146,7 @@ public record BackupSpec(
     public static SortedMap<String, String> problems(Entries block) {
         BackupSpec spec = of(block);
         SortedMap<String, String> problems = new TreeMap<>();
-        for (String field : List.of("schedule", "time_zone", "keep", "command", "service", "stop", "drill")) {
+        for (String field : List.of("schedule", "time_zone", "keep", "command", "load", "service", "stop", "drill")) {
             if (OpaqueValues.containsSecret(block.get(field))) {
                 return new TreeMap<>(Map.of(field, field + " cannot be sensitive."));
             }
@@ -153,6 +158,13 @@ public record BackupSpec(
         }
         if (spec.service.isPresent() && spec.command.isEmpty() && spec.drill.isEmpty()) {
             problems.put("service", "service has no effect without command or a drill block.");
+        }
+        if (spec.load.isPresent() && !spec.isDump()) {
+            problems.put("load", "load has no effect without command, or with stop, whose snapshots need no loading.");
+        } else if (spec.load
+                .filter(load -> !load.isEmpty() && load.getFirst().isEmpty())
+                .isPresent()) {
+            problems.put("load", "load names no program.");
         }
         spec.drill.ifPresent(drill -> {
             Cron.problem(drill.schedule, Cron.DEFAULT_ZONE)
@@ -207,9 +219,34 @@ public record BackupSpec(
         if (snapshot.filter(Snapshot::atRest).isPresent()) {
             return " No task ran the backup's command for it, so any dump in it is older than the snapshot. Its other files were at rest.";
         }
-        return command.isEmpty() || stop
-                ? ""
-                : " The files were copied while in use, so a database needs the dump that the backup's command wrote: see docs/guides/backups.md.";
+        if (loads(snapshot)) {
+            return " The backup's load command loads the dump into an empty volume before the service starts.";
+        }
+        return lacksLoad()
+                ? " The files were copied while in use, so a database needs the dump that the backup's command wrote."
+                        + " To have skep load it, set load in the backup block: see docs/guides/backups.md."
+                : "";
+    }
+
+    /** Returns whether the files are copied while in use, so that only what the command has written can be trusted. */
+    private boolean isDump() {
+        return !command.isEmpty() && !stop;
+    }
+
+    /** Returns whether the backup is a dump, and the block does not say how to restore it. */
+    public boolean lacksLoad() {
+        return isDump() && load.isEmpty();
+    }
+
+    /**
+     * Returns whether a restore of this snapshot runs {@code load}. It does not if the files were at rest, because they are
+     * then consistent, and newer than any dump among them.
+     *
+     * @param snapshot empty if it is not known yet
+     */
+    public boolean loads(Optional<Snapshot> snapshot) {
+        return !load.orElse(List.of()).isEmpty()
+                && snapshot.filter(Snapshot::atRest).isEmpty();
     }
 
     /** Returns shell code that exports what restic needs, and the topology's name as {@code SKEP_TOPOLOGY}. */

@@ -6,13 +6,16 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.RestoredSnapshot;
 import io.skep.plans.schedule.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,17 +97,18 @@ public record BackupRecord(
      * Returns the command that runs {@link #SEED} with the newest good snapshot of each series.
      *
      * @param snapshots the repository's snapshots, oldest first
+     * @param restored what the volume was restored from, which counts until its series has a good snapshot
      */
-    static Command seedCommand(String volume, List<Snapshot> snapshots) {
+    static Command seedCommand(String volume, List<Snapshot> snapshots, Optional<RestoredSnapshot> restored) {
+        Map<String, Long> newest = new TreeMap<>();
+        restored.ifPresent(snapshot -> newest.put(snapshot.series(), snapshot.taken()));
+        snapshots.stream()
+                .filter(Snapshot::isGood)
+                .forEach(snapshot ->
+                        newest.put(snapshot.series(), snapshot.time().getEpochSecond()));
         return Command.mutating(Stream.concat(
                         Stream.of("sh", "-c", SEED, "sh", BackupScript.timerOf(volume), volume),
-                        snapshots.reversed().stream()
-                                .filter(Snapshot::isGood)
-                                .collect(Collectors.toMap(Snapshot::series, Snapshot::time, (newer, _) -> newer))
-                                .entrySet()
-                                .stream()
-                                .map(newest -> newest.getKey() + "="
-                                        + newest.getValue().getEpochSecond()))
+                        newest.entrySet().stream().map(series -> series.getKey() + "=" + series.getValue()))
                 .toArray(String[]::new));
     }
 
@@ -171,7 +175,8 @@ public record BackupRecord(
             }
         }
         return Optional.of(new CommandResult(0, "", ""))
-                .filter(_ ->
-                        command.line().startsWith(seedCommand(volume, List.of()).line()));
+                .filter(_ -> command.line()
+                        .startsWith(
+                                seedCommand(volume, List.of(), Optional.empty()).line()));
     }
 }

@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.RestoredSnapshot;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
@@ -51,7 +52,8 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
             context.progress("note: initialized the repository of volume " + backup.volume()
                     + ". Keep its password safe: no backup can be read without it");
         }
-        Command seed = BackupRecord.seedCommand(backup.volume(), snapshots.orElse(List.of()));
+        Optional<RestoredSnapshot> restored = RestoredSnapshot.in(context.outputs(address.as(Kinds.VOLUME)));
+        Command seed = BackupRecord.seedCommand(backup.volume(), snapshots.orElse(List.of()), restored);
         String series =
                 TimerCommands.output(connection.run(seed), host, "change").strip();
         if (isNew

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -279,7 +280,8 @@ class BackupScriptTest extends BackupScriptFixture {
     @Test
     void a_failure_or_a_signal_returns_the_data_and_prunes_nothing() throws Exception {
         install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
-        run(BackupRecord.seedCommand("db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false)))
+        run(BackupRecord.seedCommand(
+                        "db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false)), Optional.empty())
                 .line());
         for (Map.Entry<String, String> fault : Map.of(
                         "exit 3",

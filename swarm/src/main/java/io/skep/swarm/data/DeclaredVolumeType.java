@@ -17,12 +17,14 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.volume.LoadContainer;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.LocalVolumeSpec.Status;
 import io.skep.swarm.volume.VolumeType;
@@ -310,6 +312,13 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         Entries backup = context.spec(volume.as(Kinds.BACKUP))
                 .orElseThrow()
                 .with(RestoreVolume.UNAWAITED, Values.texts(routes.unawaited(group)));
+        if (BackupSpec.of(backup).loads(VolumeSurvey.of(context).newestSnapshot(volume))) {
+            // RestoreDiagnostics refuses the plan unless there is exactly one candidate.
+            for (Entries container :
+                    LoadContainer.candidates(BackupSpec.of(backup), context).values()) {
+                backup = backup.with(RestoreVolume.LOAD_CONTAINER, container);
+            }
+        }
         String snapshot = VolumeSurvey.of(context)
                 .newestSnapshot(volume)
                 .map(Snapshot::id)

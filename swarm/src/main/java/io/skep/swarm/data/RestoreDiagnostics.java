@@ -7,11 +7,16 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
+import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.volume.LoadContainer;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.warning.VolumeWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,23 +31,153 @@ final class RestoreDiagnostics {
      */
     static Diagnostic ofLostVolume(PlanContext context, Address volume) {
         VolumeSurvey survey = VolumeSurvey.of(context);
-        String loss = "No host has the data of " + context.describe(volume) + " any more";
+        String loss = lostHolder(context, volume)
+                .map(host ->
+                        "The data of " + context.describe(volume) + " is on " + host.label() + ", which is given up")
+                .orElse("No host has the data of " + context.describe(volume) + " any more");
         if (context.spec(volume.as(Kinds.BACKUP)).isEmpty()) {
-            return lostForGood(loss + ", and it has no backup block.", volume, survey);
+            return lostForGood(loss + ", and it has no backup block.", volume, context);
         }
         boolean wasRepositoryRead = survey.snapshots().containsKey(volume);
         if (wasRepositoryRead && survey.newestSnapshot(volume).isEmpty()) {
-            return lostForGood(loss + ", and its repository has no good snapshot of it.", volume, survey);
+            return lostForGood(loss + ", and its repository has no good snapshot of it.", volume, context);
         }
-        return restore(VolumeWarnings.LOST_VOLUME_RESTORED, context, volume, loss, " Later writes are lost.");
+        return restore(
+                VolumeWarnings.LOST_VOLUME_RESTORED, context, volume, loss, " Later writes are missing from it.");
     }
 
-    private static Diagnostic lostForGood(String detail, Address volume, VolumeSurvey survey) {
-        List<Snapshot> snapshots = survey.ownSnapshots(volume);
+    /** Returns the host of a volume's data, if {@code -lost} names it. */
+    private static Optional<Address> lostHolder(PlanContext context, Address volume) {
+        return LocalVolumeSpec.before(context, volume)
+                .map(LocalVolumeSpec::hostAddress)
+                .filter(context::isLost);
+    }
+
+    /** Returns the flag that gives up a host, quoted for a shell. */
+    static String lostFlag(Address host) {
+        return Command.quote("-lost=" + host);
+    }
+
+    /** Says what giving up a host cannot do, and which of its volumes the topology still leaves there. */
+    static List<Diagnostic> ofLostHosts(PlanContext context) {
+        List<Diagnostic> found = new ArrayList<>();
+        for (Address host :
+                context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
+            if (mayGoOnRunning(context, host)) {
+                found.add(ofHostThatMayRun(context, host));
+            }
+            for (Address volume : LocalVolumeSpec.desired(context).keySet()) {
+                if (lostHolder(context, volume).equals(Optional.of(host)) && !VolumeRoutes.isLost(context, volume)) {
+                    found.add(ofVolumeThatStays(context, volume, host));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean mayGoOnRunning(PlanContext context, Address host) {
+        return context.silentHosts().contains(host)
+                && !context.observed(host).isStopped()
+                && !DeclaredVolumeType.losesMachine(context, host);
+    }
+
+    /**
+     * A node that reconnects announces its old tasks to the other nodes at once, and stops them only when the managers
+     * tell it to. They tell a removed node nothing.
+     */
+    private static Diagnostic ofHostThatMayRun(PlanContext context, Address host) {
+        String name = host.label();
+        boolean isReady = context.observed(host.node()) instanceof Observed.Present node
+                && ObservedNode.of(node.values()).isWorking();
+        String situation = isReady
+                ? name
+                        + " does not answer skep, but the managers list its node as ready, so it probably has the newest data."
+                : name
+                        + " may only be cut off. Swarm cannot stop its tasks meanwhile, and clients that reach it write to its old data.";
+        String afterReconnecting = VolumeRoutes.leaves(context, host)
+                ? " This plan removes its node, so those tasks go on after it reconnects, and other services reach them again."
+                : " After it reconnects, other services can reach those tasks for about a minute.";
+        return VolumeWarnings.LOST_HOST_MAY_RUN
+                .about(host, isReady ? situation : situation + afterReconnecting)
+                .withHint("Power " + name + " off, which ends those tasks for good. Until then, take it out of DNS.");
+    }
+
+    private static Diagnostic ofVolumeThatStays(PlanContext context, Address volume, Address host) {
+        return VolumeWarnings.VOLUME_STAYS_ON_LOST_HOST
+                .about(
+                        volume,
+                        "This plan leaves " + context.describe(volume) + " on " + host.label()
+                                + ", so it is not restored, and its services stay down.")
+                .withHint("Set its host to another one, or give " + host
+                        + " the address of a new server. For a new cloud machine, add -replace="
+                        + Command.quote(host.toString()) + ".");
+    }
+
+    /**
+     * Refuses a restore whose dump cannot be loaded. Without {@code -lost}, a backup that does not say how to load it is
+     * restored as in earlier releases, with the advice of {@link BackupSpec#describeDump}.
+     */
+    static Optional<Diagnostic> ofDump(PlanContext context, Address volume) {
+        if (!DeclaredVolumeType.isRestored(context, volume)) {
+            return Optional.empty();
+        }
+        BackupSpec backup = BackupSpec.of(context.spec(volume.as(Kinds.BACKUP)).orElseThrow());
+        Optional<Snapshot> snapshot = VolumeSurvey.of(context).newestSnapshot(volume);
+        String subject = "The backup of " + context.describe(volume);
+        if (backup.loads(snapshot)) {
+            return LoadContainer.ambiguity(LoadContainer.candidates(backup, context))
+                    .map(reason -> Diagnostic.error("Dump cannot be loaded", subject + " " + reason)
+                            .with(NextStep.manual(
+                                    "Set service in the backup block to a service that writes to the volume.")));
+        }
+        boolean wasInUse =
+                backup.lacksLoad() && snapshot.filter(Snapshot::atRest).isEmpty();
+        return lostHolder(context, volume)
+                .filter(_ -> wasInUse)
+                .map(_ -> Diagnostic.error(
+                                "Backup does not say how to load its dump",
+                                subject
+                                        + " has a command and no load. The snapshot's other files were copied while in use,"
+                                        + " and a database that starts on them may be corrupt.")
+                        .with(NextStep.manual(
+                                "Add load = [...] to the backup block: the command that loads the dump from /snapshot into"
+                                        + " the empty volume. docs/guides/backups.md has one for PostgreSQL. If the service can"
+                                        + " start on the files as they are, add load = [].")));
+    }
+
+    private static Diagnostic lostForGood(String detail, Address volume, PlanContext context) {
+        List<Snapshot> snapshots = VolumeSurvey.of(context).ownSnapshots(volume);
         String advice = "Unless the host can be brought back, start with an empty volume."
                 + (snapshots.isEmpty() ? "" : " `skep volume restore` with -snapshot can then fill it.");
         return Diagnostic.error("Volume is lost", detail + Snapshot.describePassedOver(snapshots))
-                .with(NextStep.manual(advice), NextStep.skep("apply", "-replace=" + volume));
+                .with(NextStep.manual(advice), startEmpty(context, volume));
+    }
+
+    /** Returns the command that starts a volume empty. It repeats the flags that give up this plan's hosts. */
+    private static NextStep startEmpty(PlanContext context, Address volume) {
+        List<String> words = new ArrayList<>(List.of("apply"));
+        for (Address host :
+                context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
+            words.add("-lost=" + host);
+            if (context.isReplacementRequested(host)) {
+                words.add("-replace=" + host);
+            }
+        }
+        context.addresses(Kinds.VOLUME).stream()
+                .filter(other -> other.equals(volume)
+                        || context.isReplacementRequested(other)
+                        || (lostHolder(context, other).isPresent() && hasNothingToRestore(context, other)))
+                .forEach(empty -> words.add("-replace=" + empty));
+        return NextStep.skep(words.toArray(String[]::new));
+    }
+
+    private static boolean hasNothingToRestore(PlanContext context, Address volume) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        boolean hasNoSnapshot = survey.snapshots().containsKey(volume)
+                && survey.newestSnapshot(volume).isEmpty();
+        return context.change(volume) instanceof Change.Update
+                && VolumeRoutes.isLost(context, volume)
+                && (context.spec(volume.as(Kinds.BACKUP)).isEmpty() || hasNoSnapshot);
     }
 
     /**

@@ -12,12 +12,15 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.RestoredSnapshot;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.node.drain.ImagePrefetch;
+import io.skep.swarm.volume.LoadContainer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +60,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
      */
     public static final String SKIPS_SPACE_CHECK = "skips_space_check";
 
+    /** An extra key in the backup spec, if it has a {@code load} command: the fields of a {@link LoadContainer}. */
+    public static final String LOAD_CONTAINER = "load_container";
+
     @Override
     public Address target() {
         return address;
@@ -92,10 +98,12 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         if (purpose.equals(LOST) && location.newest().isPresent()) {
             context.progress("volume " + name + " has its data, so nothing is restored");
             new VolumeMove(context, List.of(location), host).run(/* start= */ true, unawaited());
-        } else {
-            replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
+            return VolumeOutputs.toStored(context, copy, copy.read(context));
         }
-        return VolumeOutputs.toStored(context, copy, copy.read(context));
+        Snapshot restored = replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
+        VolumeCopy.Answer answer = copy.read(context);
+        return new RestoredSnapshot(restored.id(), restored.time().getEpochSecond(), answer.series())
+                .addTo(VolumeOutputs.toStored(context, copy, answer));
     }
 
     /** Fails if a restore into a new volume would find one in its place. */
@@ -110,10 +118,10 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
     }
 
     /**
-     * Downloads the snapshot, stops the services, swaps the data in, and waits until the services
-     * run again.
+     * Downloads the snapshot, loads its dump, stops the services, swaps the data in, and waits until
+     * the services run again. Returns the snapshot.
      */
-    private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
+    private Snapshot replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
             throws RemoteException, InterruptedException {
         VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));
         VolumeGate gate =
@@ -123,6 +131,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         SnapshotListing listing = snapshots(context);
         List<Snapshot> snapshots = listing.own();
         Snapshot restored = download(context, copy, listing);
+        if (BackupSpec.of(backup).loads(Optional.of(restored))) {
+            load(context, copy, restored);
+        }
         // Keep the snapshot's series (see Snapshot) only if this host's copy is already in that
         // series. Otherwise start a new series, because the host that had the data before may still
         // add snapshots to the old one.
@@ -157,6 +168,25 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                             failure.outcome(),
                             failure.output())
                     .advising(steps);
+        }
+        return restored;
+    }
+
+    /** Replaces the downloaded files with what the backup's {@code load} command makes of them. */
+    private void load(ApplyContext context, VolumeCopy copy, Snapshot downloaded)
+            throws RemoteException, InterruptedException {
+        LoadContainer container = LoadContainer.of(context.resolve(Values.entriesOf(backup, LOAD_CONTAINER)));
+        List<String> command = BackupSpec.of(backup).load().orElseThrow();
+        byte[] environment = container.environmentFile().getBytes(StandardCharsets.UTF_8);
+        try {
+            ImagePrefetch.pull(context, host.node(), container.image(), container.registryAuth());
+            context.progress("loading the dump of snapshot " + downloaded.id());
+            copy.run(context, copy.command("load", container.arguments(command)).withInput(environment), _ -> {});
+        } catch (RemoteException failure) {
+            copy.run(context, "close");
+            throw failure.advising(
+                    NextStep.manual("No service has started on the snapshot. Correct load in the backup block of "
+                            + address + ". To see the snapshot's files, restore it with -to."));
         }
     }
 

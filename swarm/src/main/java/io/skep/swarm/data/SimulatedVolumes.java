@@ -126,6 +126,7 @@ public record SimulatedVolumes(
                 return describe(name, action.equals("measure"));
             }
             case "restore" -> files.write(incoming, snapshots.apply(arguments.getFirst()));
+            case "load" -> files.write(incoming, files.read(incoming).map(dump -> "loaded " + dump));
             case "mark" -> {
                 if (files.read(marker(name)).isEmpty() && arguments.size() > 1) {
                     setSeries(name, arguments.get(1));

@@ -41,7 +41,7 @@ public final class VolumeChecks implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        List<Diagnostic> found = new ArrayList<>();
+        List<Diagnostic> found = new ArrayList<>(RestoreDiagnostics.ofLostHosts(context));
         if (context.addresses(Kinds.VOLUME).isEmpty()) {
             return found;
         }
@@ -56,6 +56,7 @@ public final class VolumeChecks implements PlanCheck {
                         .ifPresent(spec -> found.add(describeForgetting(context, volume, spec)));
             } else if (desired.containsKey(volume) && !(change instanceof Change.Replace)) {
                 checkKept(context, volume, before, Objects.requireNonNull(desired.get(volume)), found);
+                RestoreDiagnostics.ofDump(context, volume).ifPresent(found::add);
             }
         }
         VolumeRoutes routes = new VolumeRoutes(context);
@@ -162,9 +163,9 @@ public final class VolumeChecks implements PlanCheck {
                     "Volume's host does not respond",
                     "This plan removes or replaces " + holder + ", but the data of " + volume
                             + " cannot be moved off it.",
-                    "Bring " + holder
-                            + " back online. If it is lost for good, delete its machine, or remove it from the topology and use"
-                            + " -forget-unreachable. The plan then offers the newest backup."));
+                    "Bring " + holder + " back online. If it is lost, add "
+                            + RestoreDiagnostics.lostFlag(before.hostAddress())
+                            + ". The plan then offers the newest backup."));
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && !changes) {
             found.add(error(
                     "Volume would be lost with its host",

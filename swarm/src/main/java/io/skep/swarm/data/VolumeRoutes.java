@@ -98,15 +98,23 @@ final class VolumeRoutes {
     static boolean isLost(PlanContext context, Address volume) {
         return LocalVolumeSpec.before(context, volume)
                 .filter(before -> before.status() == Status.LOST
-                        || (before.status() == Status.UNREACHABLE && isGivenUp(context, before.hostAddress())))
+                        || (before.status() == Status.UNREACHABLE && isGivenUp(context, volume, before.hostAddress())))
                 .isPresent();
     }
 
     /**
-     * Returns whether the plan forgets an unreachable host. The {@code generic} driver cannot tell
-     * that a server is dead, so for such a host only the engine is forgotten, and that counts too.
+     * Returns whether the user gives up a volume's copy on an unreachable host. With {@code -lost}, that is every copy
+     * that the topology does not leave where it is. Otherwise the plan must forget the host. The {@code generic} driver
+     * cannot tell that a server is dead, so for such a host only the engine is forgotten, and that counts too.
      */
-    private static boolean isGivenUp(PlanContext context, Address host) {
+    private static boolean isGivenUp(PlanContext context, Address volume, Address host) {
+        if (context.isLost(host)) {
+            boolean isDeclaredThere = context.spec(volume)
+                    .flatMap(LocalVolumeSpec::ifLocal)
+                    .filter(spec -> spec.hostAddress().equals(host))
+                    .isPresent();
+            return !isDeclaredThere || leaves(context, host);
+        }
         return context.change(host) instanceof Change.Forget
                 || (context.change(host.engine()) instanceof Change.Forget
                         && !DeclaredVolumeType.losesMachine(context, host));

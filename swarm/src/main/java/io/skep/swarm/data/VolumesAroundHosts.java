@@ -9,7 +9,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.data.topology.VolumePrograms;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
@@ -118,8 +120,21 @@ public final class VolumesAroundHosts implements OrderRule {
                         .withHint("Apply the changes in two steps, or remove the dependency."));
             }
             keepBackupUntilMoved(graph, context, volume);
+            steps.forEach(step -> orderLoad(graph, step));
         }
         return errors;
+    }
+
+    /** Makes a restore that loads a dump wait for what its container needs: a built image, and values that are not known yet. */
+    private static void orderLoad(StepGraph graph, Node step) {
+        if (step.step() instanceof RestoreVolume restore
+                && restore.backup().get(RestoreVolume.LOAD_CONTAINER) instanceof Entries container) {
+            List<Address> needed = new ArrayList<>(List.of(restore.host().as(NodeImagesType.KIND)));
+            OpaqueValues.origins(List.of(container)).forEach(origin -> needed.add(Address.parse(origin.resource())));
+            for (Address resource : needed) {
+                graph.steps(resource).forEach(earlier -> graph.prefer(step, earlier));
+            }
+        }
     }
 
     /**

@@ -157,6 +157,7 @@ public record Membership(
         boolean engineStopped = context.observed(host.engine()) instanceof Observed.Present engine
                 && !NodeEngine.of(engine.values()).running();
         return context.observed(host) instanceof Observed.Present
+                && !context.isSilent(host)
                 && !context.observed(host).isStopped()
                 && !engineStopped;
     }

@@ -151,6 +151,23 @@ public final class VolumeWarnings {
             "If the volume's host can be brought back, do that first and plan again. To start with an empty"
                     + " volume instead, apply with `-replace` for the volume.");
 
+    public static final WarningType LOST_HOST_MAY_RUN = WarningType.hazard(
+            Risk.DATA,
+            "lost-host-may-run",
+            "Lost host may still be running",
+            "A host that `-lost` gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
+                    + " clients that reach it write to its old data. After it reconnects, other services can reach"
+                    + " those tasks for about a minute, or without end if its node was removed.",
+            "Power the host off, which ends its tasks for good. Until then, take it out of DNS.");
+
+    public static final WarningType VOLUME_STAYS_ON_LOST_HOST = WarningType.notice(
+            "volume-stays-on-lost-host",
+            "Volume stays on a lost host",
+            "`-lost` gives up a host, but the plan leaves a declared volume on it. That volume is not"
+                    + " restored, and its services stay down.",
+            "Set the volume's `host` to another one, give the host the address of a new server, or apply"
+                    + " with `-replace` for the host.");
+
     public static final WarningType VOLUME_FORGOTTEN = WarningType.hazard(
             Risk.DATA,
             "volume-no-longer-managed",

@@ -173,6 +173,7 @@ stage() {
 
 discard() {
     release "$staged"
+    [ ! -d "$incoming/snapshot" ] || docker rm --force --volumes "skep-load-$name" > /dev/null 2>&1 || :
     [ ! -d "$incoming" ] || docker volume rm --force "$staged" > /dev/null
 }
 
@@ -380,6 +381,27 @@ restore) # SNAPSHOT. The repository's settings arrive on standard input, so that
     # Before 0.12, restic exits with 0 after errors.
     if grep -q '^There were [0-9]* errors' "$run/log" || ! grep -qx 'the download has ended' "$run/log"; then exit 1; fi
     { [ -d "$incoming/_data" ] && [ ! -L "$incoming/_data" ]; } || { rm -f "$incoming/_data"; die "the snapshot $1 does not hold the files of a volume"; } ;;
+load) # MOUNTS, each SUBPATH:TARGET, and then arguments of `docker run`. The container's environment arrives on standard input.
+    environment=$(cat) mounts=$1
+    shift
+    begin
+    mv "$incoming/_data" "$incoming/snapshot"
+    for each in .: $mounts; do
+        directory=${each%%:*}
+        mkdir -p "$incoming/_data/$directory"
+        # The service's user may be unable to write anywhere else.
+        chown "$(stat -c %u:%g "$incoming/snapshot/$directory")" "$incoming/_data/$directory"
+        chmod "$(stat -c %a "$incoming/snapshot/$directory")" "$incoming/_data/$directory"
+    done
+    for each in $mounts; do set -- "--volume=$incoming/_data/$each:z" "$@"; done
+    (umask 077; printf '%s\n' "$environment" > "$run/env")
+    status=0
+    docker run --rm --name "skep-load-$name" --network none --no-healthcheck --env-file "$run/env" \
+        --volume "$incoming/snapshot:/snapshot:ro,z" "$@" >&2 || status=$?
+    rm -f "$run/env"
+    [ $status = 0 ] || die "the load command exited with $status"
+    [ -n "$(find "$incoming/_data" ! -type d | head -n 1)" ] || die 'the load command wrote no file into the volume'
+    rm -rf "$incoming/snapshot" ;;
 publish) begin; flush; rename "$staged" "$name" ;;
 *) die "there is no action $action" ;;
 esac

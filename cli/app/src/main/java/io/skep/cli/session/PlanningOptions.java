@@ -167,7 +167,7 @@ public final class PlanningOptions {
      * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
     public String toArguments(Set<String> nonSensitive) {
-        return joinQuoted(arguments(nonSensitive, targets, excludes, replaces));
+        return joinQuoted(arguments(nonSensitive, targets, excludes, replaces, lostHosts));
     }
 
     /** Returns the arguments that resume an apply, as a list of unquoted strings. */
@@ -177,7 +177,10 @@ public final class PlanningOptions {
                 plan.variables().keySet(),
                 pending.targets(),
                 plan.metadata().selection().excludes(),
-                pending.replacements(replaces));
+                pending.replacements(replaces),
+                lostHosts.stream()
+                        .filter(name -> pending.isStillLost(parseLostHost(name)))
+                        .toList());
     }
 
     /** Returns the arguments of the apply that makes a plan's deferred changes, once the hosts answer again. */
@@ -191,7 +194,11 @@ public final class PlanningOptions {
     }
 
     private List<String> arguments(
-            Set<String> nonSensitive, List<String> toTarget, List<String> toExclude, List<String> toReplace) {
+            Set<String> nonSensitive,
+            List<String> toTarget,
+            List<String> toExclude,
+            List<String> toReplace,
+            List<String> lost) {
         List<String> args = new ArrayList<>();
         toTarget.forEach(address -> args.add("-target=" + address));
         toExclude.forEach(address -> args.add("-exclude=" + address));
@@ -205,7 +212,7 @@ public final class PlanningOptions {
         if (forgetUnreachable) {
             args.add("-forget-unreachable");
         }
-        lostHosts.forEach(host -> args.add("-lost=" + host));
+        lost.forEach(host -> args.add("-lost=" + host));
         if (eraseVolumes) {
             args.add("-erase-volumes");
         }

@@ -3,6 +3,7 @@ package io.skep.cli.readback;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.apply.ReadBack;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
@@ -14,6 +15,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.RestoredSnapshot;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.swarm.data.VolumeOutputs;
@@ -245,13 +247,22 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
                 return Optional.empty();
             }
             String destination = isSameHost ? "its successor" : to.get();
+            String whatHappened = RestoredSnapshot.in(outputsAfter)
+                    .filter(snapshot -> !RestoredSnapshot.in(outputsBefore).equals(Optional.of(snapshot)))
+                    .map(snapshot -> "was restored on " + to.get() + " from snapshot " + snapshot.id())
+                    .orElse(
+                            plan.changes().stream()
+                                            .anyMatch(change -> change instanceof Change.Replace
+                                                    && change.address().equals(volume))
+                                    ? "starts empty on " + to.get()
+                                    : "moved from " + from.get() + " to " + destination);
             return Optional.of(new RunFinding(
                     Verdict.PLANNED,
                     Thing.VOLUME,
                     name,
                     Happening.MOVED,
                     List.of(from.get(), to.get()),
-                    "volume " + name + " moved from " + from.get() + " to " + destination));
+                    "volume " + name + " " + whatHappened));
         }
     }
 }

@@ -27,9 +27,13 @@ import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeCopy;
 import io.skep.swarm.data.VolumeSnapshots;
 import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.volume.LoadContainer;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -189,7 +193,12 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         SnapshotListing snapshots = snapshots(values);
         Snapshot snapshot = find(snapshots, id);
         return new Restore(
-                new RestoreVolume(volume.address(), restore.host(), spec, snapshot.id(), RestoreVolume.IN_PLACE),
+                new RestoreVolume(
+                        volume.address(),
+                        restore.host(),
+                        withLoadContainer(snapshot),
+                        snapshot.id(),
+                        RestoreVolume.IN_PLACE),
                 snapshot,
                 "Volume " + volume.name() + " on " + restore.host().label() + " will be restored from "
                         + describe(snapshot, snapshots, id)
@@ -197,6 +206,26 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                         + restore.describe(
                                 " will pause once the download is complete.",
                                 "The present data is kept as an old copy, so the host needs space for both."));
+    }
+
+    /** Returns the spec with the container that loads the snapshot's dump, if a restore loads one. */
+    private Entries withLoadContainer(Snapshot snapshot) {
+        BackupSpec backup = BackupSpec.of(spec);
+        if (!backup.loads(Optional.of(snapshot))) {
+            return spec;
+        }
+        Map<Address, Entries> services = state.resources().values().stream()
+                .filter(resource -> resource.address().is(Kinds.SERVICE))
+                .collect(Collectors.toMap(ResourceState::address, ResourceState::spec));
+        SortedMap<Address, Entries> candidates = LoadContainer.candidates(backup, services);
+        Optional<String> ambiguity = LoadContainer.ambiguity(candidates);
+        if (ambiguity.isPresent()) {
+            throw new UserError(
+                    "The backup of volume " + volume.name() + " " + ambiguity.get(),
+                    NextStep.manual("Set service in the backup block to a service that writes to the volume."),
+                    NextStep.skep("apply"));
+        }
+        return spec.with(RestoreVolume.LOAD_CONTAINER, candidates.firstEntry().getValue());
     }
 
     /**

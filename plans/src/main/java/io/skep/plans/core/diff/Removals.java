@@ -2,13 +2,16 @@ package io.skep.plans.core.diff;
 
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides what becomes of a resource that is in the state only: it is destroyed or forgotten. */
 public record Removals(PlanInputs inputs) {
@@ -35,6 +38,8 @@ public record Removals(PlanInputs inputs) {
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
             case Observed.Foreign(String cause, var _) ->
                 new Change.Forget(address, "its name now belongs to another resource: " + cause);
+            case Observed.Unreachable _
+            when isLeftOnLostHost(address, stored) -> new Change.Forget(address, "its host is given up with -lost");
             case Observed.Unreachable(String cause, var _) ->
                 inputs.options().forgetUnreachable()
                         ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
@@ -44,6 +49,19 @@ public record Removals(PlanInputs inputs) {
                                 deleteReason + "; it is currently unreachable: " + cause
                                         + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
+    }
+
+    /**
+     * Returns whether a resource can only be left behind, because its host is lost and leaves the topology. The machine itself can still
+     * be deleted, and a volume is destroyed like any other, so that {@code prevent_destroy} and the list of losses cover it.
+     */
+    private boolean isLeftOnLostHost(Address address, ResourceState stored) {
+        Set<Address> hosts = OnHosts.hostsOf(inputs.types().of(address), address, stored.spec());
+        return !hosts.isEmpty()
+                && inputs.options().lostHosts().containsAll(hosts)
+                && hosts.stream().allMatch(host -> inputs.desired(host).isEmpty())
+                && !address.is(Kinds.HOST)
+                && !address.is(Kinds.VOLUME);
     }
 
     /** As in OpenTofu, either the block or the state can say so, and a {@code removed} block overrules both. */

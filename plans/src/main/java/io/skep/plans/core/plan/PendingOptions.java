@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * Computes the {@code -target} and {@code -replace} options of the command that resumes a failed or interrupted apply.
+ * Computes the {@code -target}, {@code -replace} and {@code -lost} options of the command that resumes a failed or interrupted apply.
  * The resumed apply must finish the remaining work, and must not repeat a replacement that is done.
  *
  * @param after the state after the apply
@@ -42,6 +42,13 @@ public record PendingOptions(Plan plan, State after, List<String> completedSteps
                 .distinct()
                 .toList();
         return unfinished.isEmpty() ? List.copyOf(targets.keySet()) : unfinished;
+    }
+
+    /** Returns whether the resumed apply still needs {@code -lost} for a host. Its successor answers, so it must not. */
+    public boolean isStillLost(Address host) {
+        return plan.steps().stream()
+                .filter(step -> step.step().address().equals(host) && step.status() == ResourceStatus.REMOVING)
+                .noneMatch(step -> completedSteps.contains(step.id()));
     }
 
     private boolean exists(Address address) {

@@ -8,6 +8,7 @@ import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.DirectiveChecks;
 import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.diff.LostHosts;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PlannedOutputs;
@@ -126,6 +127,7 @@ public final class Planner {
         MovedResources moves = MovedResources.of(topology, state, types);
         moves.diagnostics().forEach(topologyProblems::add);
         PlanInputs initialInputs = inputs(topology, moves, observed, options);
+        LostHosts.check(initialInputs).forEach(diagnostics::add);
         DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
         dependencyOrder
                 .cycle()

@@ -35,7 +35,7 @@ public final class ImagePrefetch {
             EngineApi engine = HostEngines.api(context, node);
             Set<ImageName> seen = new HashSet<>();
             for (SwarmService service : services) {
-                ImageName image = imageOf(service);
+                ImageName image = withTag(service.image());
                 if (image.isWellFormed()
                         && seen.add(image)
                         && ImageView.find(engine, image).isEmpty()) {
@@ -54,11 +54,19 @@ public final class ImagePrefetch {
         return warnings;
     }
 
-    /**
-     * Returns the service's image, with {@code :latest} if it has no tag. Without a tag, the engine pulls every tag.
-     */
-    private static ImageName imageOf(SwarmService service) {
-        String name = service.image();
+    /** Pulls an image that skep itself is about to run, unless the node has it. */
+    public static void pull(ApplyContext context, Address node, String name, boolean withCredentials)
+            throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, node);
+        ImageName image = withTag(name);
+        if (ImageView.find(engine, image).isEmpty()) {
+            context.progress("pulling " + image.withoutDigest().text() + " on " + node.label());
+            engine.pull(image.text(), withCredentials ? Registry.authFor(context, image) : RegistryAuth.NONE);
+        }
+    }
+
+    /** Adds {@code :latest} to an image that has no tag. Without a tag, the engine pulls every tag. */
+    private static ImageName withTag(String name) {
         return new ImageName(name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest");
     }
 

@@ -93,7 +93,9 @@ class VolumesOnServersTest {
 
             lab.docker("kill", lab.topology() + "-b");
             cluster.write(manager + VOLUME.formatted("a"));
-            skep.succeed("apply", "-auto-approve", "-forget-unreachable");
+            assertThat(skep.succeed("apply", "-auto-approve", "-forget-unreachable"))
+                    .contains("was restored on a");
+            assertThat(skep.succeed("volume", "list")).doesNotContain("none yet");
             assertThat(lab.exec("a", "cat", ROWS)).containsExactly("saved");
             skep.succeed("plan", "-detailed-exitcode");
         } finally {

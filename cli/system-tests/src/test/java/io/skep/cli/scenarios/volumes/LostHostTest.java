@@ -1,0 +1,243 @@
+package io.skep.cli.scenarios.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.warning.VolumeWarnings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code -lost}: the volumes of a host that does not answer are restored on another host, or on its successor. */
+@Tag("long")
+class LostHostTest extends FleetFixture {
+
+    private static final int REFUSED = 8;
+    private static final String DATA = SimulatedVolumes.dataFile("db");
+    private static final String HOST = """
+            host "%s" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            """;
+    private static final String DATABASE = """
+            variable "password" { sensitive = true }
+            volume "db" {
+              host = host.bravo
+              backup {
+                repository = "s3:https://s3.invalid/db"
+                password   = var.password
+                # dump
+              }
+            }
+            service "db" {
+              image = "postgres:17"
+              env   = { POSTGRES_PASSWORD = var.password }
+              mount { source = volume.db.name  target = "/data" }
+            }
+            """;
+    private static final String DUMP = "command = [\"dump\"]";
+
+    private String snapshot = "";
+
+    @BeforeEach
+    void backUpDatabase() throws IOException, InterruptedException {
+        skep = skep.with(Map.of("SKEP_VAR_password", "hunter-two"));
+        writeTopology(HOST.formatted("alpha") + HOST.formatted("bravo") + HOST.formatted("charlie") + DATABASE);
+        succeed("apply", "-auto-approve");
+        world.write("bravo", DATA, "saved");
+        snapshot = world.runBackupTimer("bravo", "db").orElseThrow();
+        world.write("bravo", DATA, "saved, and later");
+        clock.pause(Duration.ofHours(5));
+    }
+
+    @Test
+    void a_volume_is_restored_on_another_host_while_the_lost_one_stays_in_the_topology() throws IOException {
+        loseBravoAndChooseCharlie();
+
+        String output = unwrappedOutput(0, "apply", "-auto-approve", "-lost=bravo");
+
+        ExpectedWarnings.assertRaised(VolumeWarnings.LOST_HOST_MAY_RUN, output);
+        assertThat(output)
+                .contains("snapshot " + snapshot, "5 hours old", "Later writes are missing", "Power bravo off")
+                .contains("volume db was restored on charlie")
+                .doesNotContain("moved from");
+        assertRestoredOn("charlie", "saved");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("volume.db", "backup.db");
+        assertThat(world.runBackupTimer("charlie", "db")).isPresent();
+    }
+
+    @Test
+    void approval_alone_gives_up_nothing() throws IOException {
+        loseBravoAndChooseCharlie();
+
+        assertThat(unwrappedOutput(6, "apply", "-auto-approve")).contains("-lost=");
+
+        assertThat(world.file("charlie", DATA)).isEmpty();
+        world.bringBack("bravo");
+        succeed("apply", "-auto-approve");
+        assertRestoredOn("charlie", "saved, and later");
+    }
+
+    @Test
+    void a_lost_host_is_removed_with_a_saved_plan() throws IOException {
+        loseBravoAndChooseCharlie();
+        edit(HOST.formatted("bravo"), "");
+
+        succeed("plan", "-lost=host.bravo", "-out=next.plan");
+        succeed("apply", "next.plan");
+
+        assertRestoredOn("charlie", "saved");
+        assertThat(swarm().objects("nodes")).hasSize(2);
+        assertNoChanges();
+    }
+
+    @Test
+    void a_new_machine_takes_the_place_and_the_seat_of_the_lost_one() {
+        world.takeDown("bravo");
+
+        succeed("apply", "-auto-approve", "-lost=bravo", "-replace=host.bravo");
+
+        assertRestoredOn("bravo", "saved");
+        assertThat(swarm().objects("nodes")).hasSize(3).allMatch(node -> node.has("ManagerStatus"));
+        assertNoChanges();
+    }
+
+    @Test
+    void a_machine_that_was_powered_off_is_not_started() throws IOException {
+        succeed("drain", "bravo", "-force", "-auto-approve");
+        succeed("stop", "bravo", "-auto-approve");
+        edit("host = host.bravo", "host = host.charlie");
+
+        skep.run("apply", "-auto-approve", "-lost=bravo");
+
+        assertRestoredOn("charlie", "saved");
+        assertThat(unwrappedOutput(0, "plan")).contains("host.bravo will be");
+    }
+
+    @Test
+    void the_flag_is_refused_for_a_host_that_answers_or_is_unknown() {
+        assertThat(unwrappedOutput(1, "plan", "-lost=bravo")).contains("Host is not lost");
+        assertThat(unwrappedOutput(1, "plan", "-lost=brav")).contains("not in the state", "host.bravo");
+        assertThat(unwrappedOutput(1, "plan", "-lost=bravo", "-refresh=false")).contains("only a refresh");
+        assertThat(unwrappedOutput(1, "plan", "-lost=a[")).contains("takes the name of a host");
+    }
+
+    @Test
+    void the_flag_without_an_edit_says_which_one_is_missing() {
+        world.cutOff("bravo");
+
+        ExpectedWarnings.assertRaised(
+                VolumeWarnings.VOLUME_STAYS_ON_LOST_HOST, unwrappedOutput(0, "plan", "-lost=bravo"));
+    }
+
+    @Test
+    void a_second_volume_without_a_backup_starts_empty_only_with_its_own_consent() throws IOException {
+        edit("service \"db\" {", """
+                volume "cache" { host = host.bravo }
+                service "db" {
+                  mount { source = volume.cache.name  target = "/cache" }""");
+        succeed("apply", "-auto-approve");
+        loseBravoAndChooseCharlie();
+
+        assertThat(unwrappedOutput(REFUSED, "apply", "-auto-approve", "-lost=bravo"))
+                .contains("apply -lost=host.bravo -replace=volume.cache");
+        succeed("apply", "-auto-approve", "-lost=bravo", "-replace=volume.cache");
+
+        assertRestoredOn("charlie", "saved");
+    }
+
+    @Test
+    void prevent_destroy_allows_a_restore_but_no_empty_volume_and_no_destroy() throws IOException {
+        edit("volume \"db\" {", "volume \"db\" {\n lifecycle { prevent_destroy = true }");
+        loseBravoAndChooseCharlie();
+
+        assertThat(unwrappedOutput(1, "plan", "-lost=bravo", "-replace=volume.db"))
+                .contains("prevent_destroy");
+        assertThat(unwrappedOutput(1, "plan", "-lost=bravo", "-destroy")).contains("prevent_destroy");
+        succeed("apply", "-auto-approve", "-lost=bravo");
+    }
+
+    @Test
+    void a_cluster_with_a_lost_host_is_destroyed() {
+        world.takeDown("bravo");
+
+        succeed("destroy", "-auto-approve", "-lost=bravo");
+
+        assertThat(world.names()).isEmpty();
+    }
+
+    @Test
+    void a_failed_restore_is_resumed_with_the_command_that_it_prints() throws IOException {
+        loseBravoAndChooseCharlie();
+        world.fillDisk("charlie", true);
+        assertThat(unwrappedOutput(6, "apply", "-auto-approve", "-lost=bravo")).contains("apply -lost=bravo");
+
+        world.fillDisk("charlie", false);
+        succeed("apply", "-auto-approve", "-lost=bravo");
+
+        assertRestoredOn("charlie", "saved");
+    }
+
+    @Test
+    void a_dump_is_restored_only_once_the_block_says_how_to_load_it() throws IOException {
+        edit("# dump", DUMP);
+        succeed("apply", "-auto-approve");
+        loseBravoAndChooseCharlie();
+        assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("does not say how to load its dump");
+
+        edit(DUMP, DUMP + "\n load = []");
+        assertThat(unwrappedOutput(0, "plan", "-lost=bravo")).doesNotContain("dump that");
+
+        edit("load = []", "load = [\"load\"]");
+        assertThat(unwrappedOutput(0, "plan", "-lost=bravo", "-out=next.plan")).contains("loads the dump");
+        assertThat(succeed("show", "-json", "next.plan")).doesNotContain("hunter-two");
+        succeed("apply", "next.plan");
+        assertRestoredOn("charlie", "loaded saved");
+    }
+
+    @Test
+    void a_restore_in_place_loads_the_dump_too() throws IOException {
+        edit("# dump", DUMP + "\n load = [\"load\"]");
+        succeed("apply", "-auto-approve");
+
+        succeed("volume", "restore", "db", "-auto-approve");
+
+        assertRestoredOn("bravo", "loaded saved");
+        assertNoChanges();
+    }
+
+    @Test
+    void a_load_command_needs_a_dump_and_one_service_to_run_in() throws IOException {
+        edit("# dump", "load = [\"load\"]");
+        assertThat(skep.run("validate").err()).contains("load has no effect without command");
+
+        edit("load = [", DUMP + "\n service = \"other\"\n load = [");
+        loseBravoAndChooseCharlie();
+        assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("Dump cannot be loaded");
+    }
+
+    private void loseBravoAndChooseCharlie() throws IOException {
+        world.cutOff("bravo");
+        edit("host = host.bravo", "host = host.charlie");
+    }
+
+    private void assertRestoredOn(String host, String data) {
+        assertThat(world.file(host, DATA)).contains(data);
+        swarm().reconcile();
+        List<String> nodes = swarm().objects("tasks").stream()
+                .map(SwarmTask::new)
+                .filter(SwarmTask::runsAsDesired)
+                .map(SwarmTask::nodeId)
+                .toList();
+        assertThat(nodes).containsExactly(world.engine(host).member().nodeId());
+    }
+}
