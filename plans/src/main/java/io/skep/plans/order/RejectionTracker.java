@@ -8,8 +8,10 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,6 +44,11 @@ public final class RejectionTracker {
         @Override
         public Stage stage() {
             return rule.stage();
+        }
+
+        @Override
+        public Map<Address, String> defers(StepGraph graph, PlanContext context) {
+            return rule.defers(graph, context);
         }
 
         @Override

@@ -1,5 +1,9 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.SwarmView;
@@ -30,6 +34,25 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
                 isDue(ROOT_CA, desired, labels),
                 isDue(JOIN_TOKENS, desired, labels),
                 isDue(UNLOCK_KEY, desired, labels));
+    }
+
+    /** Returns whether an update of the swarm gives it another root certificate. */
+    static boolean changesRootCa(List<Difference> differences) {
+        return requests(ROOT_CA, differences)
+                || differences.stream().anyMatch(difference -> IgnoreChanges.isWithin(difference.path(), "ca"));
+    }
+
+    static boolean changesUnlockKey(List<Difference> differences) {
+        return requests(UNLOCK_KEY, differences);
+    }
+
+    private static boolean requests(String name, List<Difference> differences) {
+        return differences.stream()
+                .anyMatch(difference -> difference.path().equals("rotate")
+                        ? difference.after() instanceof Entries block
+                                && block.entries().containsKey(name)
+                        : difference.path().equals("rotate." + name)
+                                && !difference.after().equals(Value.NOTHING));
     }
 
     /**

@@ -6,8 +6,10 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.LineageSource;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
@@ -39,7 +41,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -48,7 +52,8 @@ import tools.jackson.databind.JsonNode;
  * first desired manager. A swarm ends when its last manager leaves, so destroying the resource only cleans up a swarm
  * that was left behind.
  */
-public final class SwarmType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable, LineageSource {
+public final class SwarmType
+        implements ResourceType, Importing, Diffing, Sequencing, OnHosts, Rehearsable, LineageSource {
 
     /**
      * The observed attribute that marks a swarm which skep has given up. This happens in two ways:
@@ -196,6 +201,33 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
     @Override
     public boolean isPartiallyCreated(Entries observed) {
         return Cluster.ObservedSwarm.of(observed).abandoned();
+    }
+
+    @Override
+    public Set<Address> hosts(Address address, Entries spec) {
+        return Set.of();
+    }
+
+    /**
+     * A new root certificate is in force only once every node has it. A manager that misses a new unlock key would
+     * return locked with the previous one.
+     */
+    @Override
+    public Set<Address> neededHosts(Change change, PlanContext context) {
+        List<Difference> differences = change instanceof Change.Update update ? update.differences() : List.of();
+        boolean needsNodes = Rotation.changesRootCa(differences);
+        boolean needsManagers = Rotation.changesUnlockKey(differences);
+        return context.awaitedHosts().stream()
+                .filter(host -> context.observed(host.node()) instanceof Observed.Present node
+                        && (needsNodes
+                                || (needsManagers && NodeSpec.of(node.values()).isManager())))
+                .collect(Collectors.toSet());
+    }
+
+    /** Nothing in the swarm needs its settings to change first. */
+    @Override
+    public boolean holdsBack(Change deferred, boolean onSameHost, PlanContext context) {
+        return !(deferred instanceof Change.Update);
     }
 
     /**

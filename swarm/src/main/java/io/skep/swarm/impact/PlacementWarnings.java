@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -63,6 +64,11 @@ public final class PlacementWarnings implements PlanCheck {
             losses.addAll(now.lossesBeyond(planned));
         }
         return losses;
+    }
+
+    @Override
+    public Map<Address, String> defers(StepGraph graph, PlanContext context) {
+        return StalledRollouts.find(context);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The nodes and services of a swarm before and after a plan. Has no side effects. */
@@ -161,7 +162,13 @@ public final class PlannedSwarm {
 
     /** Returns how many tasks each node can run after the apply. Nodes that can take none are left out. */
     public List<Long> capacities(Placement placement) {
+        return capacities(placement, Set.of());
+    }
+
+    /** Like {@link #capacities(Placement)}, without the nodes of some hosts. */
+    List<Long> capacities(Placement placement, Set<Address> excludedHosts) {
         return nodes.stream()
+                .filter(node -> !excludedHosts.contains(node.address().host()))
                 .flatMap(node -> node.after().stream())
                 .filter(node -> node.mayBe("active"))
                 .map(placement::capacityOf)

@@ -9,13 +9,13 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.TroubledTasks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,6 +42,7 @@ import java.util.Optional;
  * </pre>
  *
  * <p>A turn starts only when the previous node is back in service, so no further node is disrupted after a failure.
+ * While a host is silent, {@link UnbearableOutages} defers the turns for which there is no room.
  */
 public final class OutageOrder implements OrderRule {
 
@@ -57,6 +58,11 @@ public final class OutageOrder implements OrderRule {
     }
 
     @Override
+    public Map<Address, String> defers(StepGraph graph, PlanContext context) {
+        return UnbearableOutages.find(graph, context);
+    }
+
+    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>(new ProvidedMachineTurns(graph, context).order());
         diagnostics.addAll(JumpHostTurn.rejectUnseenNodes(context));
@@ -69,7 +75,8 @@ public final class OutageOrder implements OrderRule {
         TurnSequence managers = managerTurns.order();
         diagnostics.addAll(managerTurns.check(managers));
 
-        int batch = Math.toIntExact(SwarmSpec.desired(context).upgrade().batch());
+        // If silent nodes fill the batch, the remaining turns are those of nodes that are out of service already.
+        int batch = Math.toIntExact(Math.max(1, UnbearableOutages.remainingBatch(context)));
         TurnSequence all = new TurnSequence(graph, preferredOrder(graph, context, nodes, batch));
         all.batches().forEach(turns -> snapshotBeforeDraining(graph, turns));
         diagnostics.addAll(new Canaries(context).validate());

@@ -42,19 +42,32 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
 
     /** Returns the managers after one of them has had its turn. */
     PlannedQuorum after(Turn turn) {
-        Set<Address> nextManagers = new TreeSet<>(managers);
-        Set<Address> nextReachable = new TreeSet<>(reachable);
-        switch (turn.kind()) {
-            case ADDITION, REPLACEMENT -> {
-                nextManagers.add(turn.node());
-                nextReachable.add(turn.node());
-            }
-            case REMOVAL -> nextManagers.remove(turn.node());
-            case RECOVERY -> nextReachable.add(turn.node());
-            case RESTART -> {}
-        }
-        nextReachable.retainAll(nextManagers);
-        return new PlannedQuorum(nextManagers, nextReachable);
+        return switch (turn.kind()) {
+            case ADDITION, REPLACEMENT -> with(turn.node());
+            case REMOVAL -> without(turn.node());
+            case RECOVERY -> managers.contains(turn.node()) ? with(turn.node()) : this;
+            case RESTART -> this;
+        };
+    }
+
+    /** Returns the managers once a node is a reachable one. */
+    PlannedQuorum with(Address node) {
+        PlannedQuorum next = new PlannedQuorum(new TreeSet<>(managers), new TreeSet<>(reachable));
+        next.managers.add(node);
+        next.reachable.add(node);
+        return next;
+    }
+
+    /** Returns the managers once a node is none any more. */
+    PlannedQuorum without(Address node) {
+        PlannedQuorum next = new PlannedQuorum(new TreeSet<>(managers), new TreeSet<>(reachable));
+        next.managers.remove(node);
+        next.reachable.remove(node);
+        return next;
+    }
+
+    boolean holds() {
+        return reachable.size() > managers.size() / 2;
     }
 
     /** Returns the number of reachable managers other than the given one. */

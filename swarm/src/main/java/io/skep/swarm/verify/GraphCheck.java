@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Double-checks the finished graph, and refuses the plan if the executor could run its steps in an order that breaks
@@ -70,18 +71,26 @@ public final class GraphCheck implements OrderRule {
 
     /**
      * Describes a violation of {@code upgrade.batch}. Only nodes that are in service before and after the apply count.
+     * One of them that is silent is down all the time, unless the plan replaces its host.
      */
     private static Optional<String> exceededBatch(List<Span> outages, PlanContext context) {
         List<Span> counted = outages.stream()
                 .filter(outage -> servesBeforeAndAfter(outage.node(), context))
+                .filter(outage -> !context.silentHosts().contains(outage.node().host()))
                 .toList();
-        if (counted.size() < 2) {
+        List<Address> silent = context.awaitedHosts().stream()
+                .map(Address::node)
+                .filter(node -> servesBeforeAndAfter(node, context))
+                .toList();
+        if (counted.isEmpty() || counted.size() + silent.size() < 2) {
             return Optional.empty();
         }
         long batch = SwarmSpec.desired(context).upgrade().batch();
-        int concurrent = Concurrency.of(counted);
-        List<String> names =
-                counted.stream().map(outage -> outage.node().label()).distinct().toList();
+        int concurrent = Concurrency.of(counted) + silent.size();
+        List<String> names = Stream.concat(counted.stream().map(Span::node), silent.stream())
+                .map(Address::label)
+                .distinct()
+                .toList();
         if (Math.min(concurrent, names.size()) <= batch) {
             return Optional.empty();
         }

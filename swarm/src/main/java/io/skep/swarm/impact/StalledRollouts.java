@@ -1,0 +1,73 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.service.ServiceUpdate;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the services whose change cannot finish without a silent node. Swarm waits for each new task to run before it
+ * goes on, so a task without a node would stall the rollout halfway.
+ *
+ * <p>For example, w3 is silent. A service that is pinned to w3 must wait, and so must one of three replicas that allows one
+ * per node. A global service need not, because Swarm updates its task on w3 when that node returns.
+ */
+record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
+
+    /** Returns the services whose changes must wait, each with the reason. */
+    static Map<Address, String> find(PlanContext context) {
+        StalledRollouts rollouts = new StalledRollouts(context, new PlannedSwarm(context));
+        Map<Address, String> stalled = new TreeMap<>();
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+            Change change = context.change(service);
+            new ServiceUpdate(service, Optional.empty(), change)
+                    .after()
+                    .flatMap(after -> rollouts.whyStalled(change, ServiceSpec.of(after)))
+                    .ifPresent(reason -> stalled.put(service, reason));
+        }
+        return stalled;
+    }
+
+    private Optional<String> whyStalled(Change change, ServiceSpec spec) {
+        if (spec.schedule().isPresent() || spec.knownReplicas().equals(Optional.of(0L))) {
+            return Optional.empty();
+        }
+        Placement placement = swarm.placementOf(spec);
+        long withAll = capacity(placement, Set.of());
+        long withoutSilent = capacity(placement, context.awaitedHosts());
+        long tasks = spec.mode().isJob() ? 1 : spec.knownReplicas().orElse(1L);
+        if (withoutSilent == withAll) {
+            return Optional.empty();
+        }
+        String silent = context.awaitedHosts().stream()
+                .filter(host -> capacity(placement, Set.of(host)) < withAll)
+                .map(Address::label)
+                .collect(Collectors.joining(", "));
+        if (withoutSilent == 0) {
+            return Optional.of("it can run only on " + silent + ", from which there is no answer");
+        }
+        boolean needsSpare = !spec.mode().isGlobal()
+                && spec.update().startsFirst()
+                && change instanceof Change.Update update
+                && ServiceUpdate.replacesTasks(update);
+        long needed = needsSpare ? tasks + 1 : tasks;
+        return withoutSilent >= needed
+                ? Optional.empty()
+                : Optional.of("it needs room for " + needed + " tasks, and the nodes other than " + silent
+                        + " have room for " + withoutSilent);
+    }
+
+    private long capacity(Placement placement, Set<Address> excludedHosts) {
+        return swarm.capacities(placement, excludedHosts).stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+}
