@@ -1,5 +1,7 @@
 package io.skep.swarm.node.membership;
 
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.plans.resource.Observed;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
@@ -63,9 +65,16 @@ public record ApplyNodeSettings(
                 READY_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
                 () -> Managers.executeOnce(context, manager -> manager.node(id)),
-                node -> node.isReady() && (!isManager || node.isReachable()),
+                node -> isSilent(context, id) || (node.isReady() && (!isManager || node.isReachable())),
                 NodeView::describe);
         return NodeDocument.outputs(entry).overlaidWith(ManualDrain.clearIfSet(context.outputs(address)));
+    }
+
+    /** A node that has just joined from a new machine is not the one whose host was silent during the refresh. */
+    private boolean isSilent(ApplyContext context, String id) {
+        return context.isSilent(address.host())
+                && context.observed(address) instanceof Observed.Present present
+                && NodeOutputs.of(present.outputs()).hasId(id);
     }
 
     private ObjectNode patch(ObjectNode current, Entries desired) {

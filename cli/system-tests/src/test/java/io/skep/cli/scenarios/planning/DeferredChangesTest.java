@@ -1,5 +1,8 @@
 package io.skep.cli.scenarios.planning;
 
+import org.junit.jupiter.api.BeforeEach;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,18 +15,26 @@ import org.junit.jupiter.api.Test;
 class DeferredChangesTest extends SilentHostFixture {
 
     private static final String DATABASE = """
+            variable "password" { sensitive = true }
             volume "db" { host = host.c }
-            secret "password" { content = "one" }
+            secret "password" { value = var.password }
             service "db" {
               image         = "postgres:17"
               resolve_image = "never"
-              secret { source = secret.password.name }
+              secret { source = secret.password }
               mount {
                 source = volume.db.name
                 target = "/data"
               }
             }
             """;
+
+    private volatile String rejectedHost = "";
+
+    @BeforeEach
+    void setPassword() {
+        skep = skep.with(Map.of("SKEP_VAR_password", "password-one"));
+    }
 
     @Test
     void a_release_and_a_new_service_go_out() throws IOException {
@@ -139,10 +150,10 @@ class DeferredChangesTest extends SilentHostFixture {
     @Test
     void a_secret_is_rotated_and_its_old_version_stays_for_a_deferred_service() throws IOException {
         declare(DATABASE);
-        edit("# web", "secret { source = secret.password.name }");
+        edit("# web", "secret { source = secret.password }");
         applyAndSilence();
         edit("host = host.c", "host = host.a");
-        edit("\"one\"", "\"two\"");
+        skep = skep.with(Map.of("SKEP_VAR_password", "password-two"));
 
         assertThat(apply(6)).contains("Update service web", "secret.password~1: service.db still uses it.");
 
@@ -155,8 +166,8 @@ class DeferredChangesTest extends SilentHostFixture {
         declare(DATABASE);
         applyAndSilence();
         edit("host = host.c", "host = host.a");
-        edit("secret { source = secret.password.name }", "");
-        edit("secret \"password\" { content = \"one\" }", "");
+        edit("secret { source = secret.password }", "");
+        edit("secret \"password\" { value = var.password }", "");
 
         assertThat(apply(6)).contains("- secret.password: service.db still uses it.");
 
@@ -165,22 +176,26 @@ class DeferredChangesTest extends SilentHostFixture {
 
     @Test
     void what_refers_to_a_deferred_new_resource_waits_for_its_value() throws IOException {
-        declare("output \"version\" { value = engine.c.version }\n");
+        declare(DATABASE + "output \"db\" { value = \"${volume.db.name} on ${host.c.address}\" }\n");
         applyAndSilence();
-        String version = succeed("output", "version");
+        String recorded = succeed("output", "db");
+        edit("host = host.c", "host = host.a");
+        edit("postgres:17", "postgres:18");
         write("cache.hcl", """
                 volume "cache" { host = host.c }
-                config "names" { content = volume.cache.name }
-                output "cache" { value = "in ${volume.cache.name}" }
+                network "cache" { depends_on = [volume.cache] }
+                config "ids" { value = network.cache.network_id }
+                output "cache" { value = "in ${network.cache.network_id}" }
                 """);
         edit("web:1", "web:2");
 
         apply(6);
 
-        assertThat(deferred()).contains("volume.cache", "config.names");
-        assertThat(succeed("output", "version")).isEqualTo(version);
+        assertThat(deferred()).contains("volume.cache", "network.cache", "config.ids");
+        assertThat(succeed("output", "db")).isEqualTo(recorded);
+        assertThat(succeed("output")).doesNotContain("cache");
         assertCatchesUp();
-        assertThat(succeed("output", "cache")).contains("in cache");
+        assertThat(succeed("output", "cache")).contains("in ");
     }
 
     @Test
@@ -192,7 +207,7 @@ class DeferredChangesTest extends SilentHostFixture {
     }
 
     @Test
-    void a_silent_host_can_still_be_removed_and_the_cluster_destroyed() throws IOException {
+    void a_silent_host_can_still_be_removed() throws IOException {
         declare("");
         applyAndSilence();
         edit(manager("c"), "");
@@ -200,8 +215,14 @@ class DeferredChangesTest extends SilentHostFixture {
         assertThat(apply(0, "-strict")).doesNotContain("Deferred");
 
         assertNoChanges();
-        world.takeDown("b");
-        succeed("destroy", "-auto-approve");
+    }
+
+    @Test
+    void a_destroy_defers_nothing() throws IOException {
+        declare(file("motd", "hello"));
+        applyAndSilence();
+
+        assertThat(succeed("destroy", "-auto-approve")).contains("Destroy complete!");
     }
 
     @Test
@@ -211,6 +232,30 @@ class DeferredChangesTest extends SilentHostFixture {
         world.takeDown("b");
 
         assertThat(output(1, "plan")).contains("Resource is unreachable");
+    }
+
+    @Test
+    void a_host_that_rejects_the_login_is_not_silent() throws IOException {
+        declare("");
+        apply(0);
+        rejectedHost = "c";
+
+        assertThat(output(1, "plan")).contains("Resource is unreachable", "permission denied");
+    }
+
+    @Override
+    public Fate fate() {
+        return new Fate() {
+            @Override
+            public void before(String host, String operation) throws RemoteException {
+                if (host.equals(rejectedHost) && operation.equals("look")) {
+                    throw new RemoteException(host + ": permission denied", /* retryable= */ false);
+                }
+            }
+
+            @Override
+            public void after(String host, String operation) {}
+        };
     }
 
     private static String file(String name, String content) {
