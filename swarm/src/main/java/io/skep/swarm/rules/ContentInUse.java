@@ -102,7 +102,11 @@ public final class ContentInUse implements PlanCheck {
             for (Address content :
                     ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).contents()) {
                 Change change = context.change(content);
-                if (change instanceof Change.Delete || change instanceof Change.Replace) {
+                // The planner keeps the old version of a rotated secret or config for a deferred service.
+                boolean keepsOld = context.isDeferred(service)
+                        && change instanceof Change.Replace replace
+                        && replace.createBeforeDestroy();
+                if (change instanceof Change.Delete || (change instanceof Change.Replace && !keepsOld)) {
                     errors.add(Diagnostic.error(
                                     "A service still uses " + content,
                                     "This plan removes the current " + content + ", but does not update " + service

@@ -225,7 +225,7 @@ public final class Planner {
         DefaultPlanContext context = draft.context();
         Omissions omissions = draft.omissions();
         draft.hazards(omissions).forEach(diagnostics::add);
-        UnreachableArchives.warning(inputs, selectedChanges, PreloadedServices.among(surveys))
+        UnreachableArchives.warning(inputs, context, selectedChanges, PreloadedServices.among(surveys))
                 .ifPresent(diagnostics::add);
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);

@@ -175,7 +175,7 @@ final class TargetSelection {
                 .toList();
     }
 
-    private static boolean isLoad(Difference difference) {
+    static boolean isLoad(Difference difference) {
         return IgnoreChanges.isWithin(difference.path(), "preload");
     }
 

@@ -1,8 +1,8 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.deferral.SilentHosts;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -37,7 +37,8 @@ final class UnreachableArchives {
      * @param changes the changes that the plan covers
      * @param preloaded the services whose image a node may preload
      */
-    static Optional<Diagnostic> warning(PlanInputs inputs, Map<Address, Change> changes, Set<Address> preloaded) {
+    static Optional<Diagnostic> warning(
+            PlanInputs inputs, PlanContext context, Map<Address, Change> changes, Set<Address> preloaded) {
         List<Address> services = preloaded.stream()
                 .filter(service -> isChanged(changes, service))
                 .sorted()
@@ -45,12 +46,18 @@ final class UnreachableArchives {
         if (services.isEmpty()) {
             return Optional.empty();
         }
-        // A silent host has a hazard of its own, and the plan defers its archives.
-        Set<Address> silentHosts = new SilentHosts(inputs).all();
+        // A silent host has a hazard of its own. It needs this one only if the other engines show that an archive's
+        // file
+        // has changed, which its recorded values cannot tell.
+        boolean loadsArchives = changes.values().stream()
+                .anyMatch(change -> change instanceof Change.Update update
+                        && update.address().is(Kinds.ENGINE)
+                        && update.differences().stream().anyMatch(TargetSelection::isLoad));
         List<Address> engines = inputs.desired().keySet().stream()
                 .filter(engine -> engine.is(Kinds.ENGINE)
                         && isUnreachableEngine(engine, inputs.observed(engine))
-                        && !silentHosts.contains(engine.host())
+                        && !context.isDeferred(engine)
+                        && (loadsArchives || !context.silentHosts().contains(engine.host()))
                         && inputs.stored(engine.node()).isPresent()
                         && hasArchives(inputs.latestSpec(engine))
                         && !isChanged(changes, engine))

@@ -1,7 +1,5 @@
 package io.skep.swarm.node.membership;
 
-import io.skep.swarm.manager.NodeOutputs;
-import io.skep.plans.resource.Observed;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
@@ -10,6 +8,7 @@ import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -18,6 +17,7 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;

@@ -45,7 +45,9 @@ class PreloadedRolloutsTest extends PreloadFixture {
         writeArchive("first.tar", "web:1", "b2");
         fleet.edit("image =", "force_update = 1  image =");
 
-        assertThat(fleet.runSuccessfully("plan", "-target=service.cache")).doesNotContain("engine.w", "archives are");
+        assertThat(fleet.runSuccessfully("plan", "-target=service.cache"))
+                .contains("Left out by -target or -exclude ~ engine.w[0..1]")
+                .doesNotContain("# engine.w", "archives are");
 
         fleet.runSuccessfully("apply", "-auto-approve", "-target=service.web");
         assertThat(plan(fleet)).contains("service.cache").doesNotContain("engine.", "service.web");

@@ -1,12 +1,12 @@
 package io.skep.cli.scenarios.planning;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.skep.plans.remote.RemoteException;
-import io.skep.plans.simulated.Fate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
