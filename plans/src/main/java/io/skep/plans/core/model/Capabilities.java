@@ -6,6 +6,7 @@ import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -129,7 +130,12 @@ public final class Capabilities {
             Set<Address> needed = new TreeSet<>();
             if (context.isStored(address) && !(change instanceof Change.Forget)) {
                 needed.addAll(hosts(current, context.storedSpec(address)));
-                needed.removeIf(context::isLost);
+                // A lost host that stays may return, and only then can something be removed from it. Its volumes are
+                // what the user gives up.
+                boolean removesFromHost = change instanceof Change.Delete
+                        && context.observed(address) instanceof Observed.Unreachable
+                        && !address.is(Kinds.VOLUME);
+                needed.removeIf(host -> context.isLost(host) && !removesFromHost);
             }
             if (change.builds()) {
                 context.spec(address).ifPresent(spec -> needed.addAll(hosts(current, spec)));

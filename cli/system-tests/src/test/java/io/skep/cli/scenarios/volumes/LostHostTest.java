@@ -88,6 +88,17 @@ class LostHostTest extends FleetFixture {
     }
 
     @Test
+    void a_lost_host_leaves_the_swarm_and_the_removal_of_its_packages_waits_for_its_return() throws IOException {
+        loseBravoAndChooseCharlie();
+        edit(HOST.formatted("bravo"), HOST.formatted("bravo").replace("swarm { role = \"manager\" }", ""));
+
+        assertThat(unwrappedOutput(6, "apply", "-auto-approve", "-lost=bravo")).doesNotContain("Undo package");
+
+        assertRestoredOn("charlie", "saved");
+        assertThat(swarm().objects("nodes")).hasSize(2);
+    }
+
+    @Test
     void a_lost_host_is_removed_with_a_saved_plan() throws IOException {
         loseBravoAndChooseCharlie();
         edit(HOST.formatted("bravo"), "");
