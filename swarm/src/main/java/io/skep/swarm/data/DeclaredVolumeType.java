@@ -24,6 +24,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.volume.LoadContainer;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.LocalVolumeSpec.Status;
@@ -300,11 +301,23 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
             return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
                     .toList();
         } else if (isRestored(context, volume)) {
-            return List.of(restoreStep(volume, routes, context));
+            return afterFence(restoreStep(volume, routes, context), context);
         }
         return routes.steps(volume).stream()
                 .map(step -> withBackupCheck(step, volume, context))
                 .toList();
+    }
+
+    /**
+     * Puts a fence before a step that gives up a volume's copy, if its host stays in the swarm. The removal of a node has a
+     * fence of its own.
+     */
+    private static List<Step> afterFence(Step step, PlanContext context) {
+        return LocalVolumeSpec.before(context, step.address())
+                .map(LocalVolumeSpec::hostAddress)
+                .filter(host -> !VolumeRoutes.leaves(context, host) && FenceNode.isNeeded(context, host))
+                .map(host -> List.of(new FenceNode(step.address(), host), step))
+                .orElse(List.of(step));
     }
 
     private static Step restoreStep(Address volume, VolumeRoutes routes, PlanContext context) {
@@ -362,7 +375,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         Address volume = delete.address();
         if (losesMachine(context, host) || VolumeRoutes.isLost(context, volume)) {
             // The data is lost already, or goes with the machine, so there is nothing to erase or to keep.
-            return List.of(new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false));
+            return afterFence(new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false), context);
         } else if (context.erasesVolumes()) {
             return List.of(
                     new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false),

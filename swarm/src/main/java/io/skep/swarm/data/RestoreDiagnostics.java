@@ -7,12 +7,13 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.membership.FenceNode;
+import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.volume.LoadContainer;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.warning.VolumeWarnings;
@@ -63,7 +64,7 @@ final class RestoreDiagnostics {
         List<Diagnostic> found = new ArrayList<>();
         for (Address host :
                 context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
-            if (mayGoOnRunning(context, host)) {
+            if (FenceNode.isNeeded(context, host)) {
                 found.add(ofHostThatMayRun(context, host));
             }
             for (Address volume : LocalVolumeSpec.desired(context).keySet()) {
@@ -75,30 +76,19 @@ final class RestoreDiagnostics {
         return found;
     }
 
-    private static boolean mayGoOnRunning(PlanContext context, Address host) {
-        return context.silentHosts().contains(host)
-                && !context.observed(host).isStopped()
-                && !DeclaredVolumeType.losesMachine(context, host);
-    }
-
-    /**
-     * A node that reconnects announces its old tasks to the other nodes at once, and stops them only when the managers
-     * tell it to. They tell a removed node nothing.
-     */
     private static Diagnostic ofHostThatMayRun(PlanContext context, Address host) {
         String name = host.label();
-        boolean isReady = context.observed(host.node()) instanceof Observed.Present node
-                && ObservedNode.of(node.values()).isWorking();
+        NodeOutputs stored = NodeOutputs.of(context.storedOutputs(host.node()));
+        boolean isReady = context.survey(SwarmSurvey.class).stream()
+                .flatMap(swarm -> swarm.nodes().stream())
+                .anyMatch(node -> stored.hasId(node.id()) && node.isReady());
         String situation = isReady
                 ? name
                         + " does not answer skep, but the managers list its node as ready, so it probably has the newest data."
                 : name
                         + " may only be cut off. Swarm cannot stop its tasks meanwhile, and clients that reach it write to its old data.";
-        String afterReconnecting = VolumeRoutes.leaves(context, host)
-                ? " This plan removes its node, so those tasks go on after it reconnects, and other services reach them again."
-                : " After it reconnects, other services can reach those tasks for about a minute.";
         return VolumeWarnings.LOST_HOST_MAY_RUN
-                .about(host, isReady ? situation : situation + afterReconnecting)
+                .about(host, situation)
                 .withHint("Power " + name + " off, which ends those tasks for good. Until then, take it out of DNS.");
     }
 

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.data.topology.VolumePrograms;
+import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
@@ -64,11 +65,14 @@ public final class VolumesAroundHosts implements OrderRule {
      */
     private static void orderRemoval(StepGraph graph, PlanContext context, Address volume) {
         List<Node> steps = graph.steps(volume);
-        Optional<String> removed = steps.stream().findFirst().flatMap(first -> switch (first.step()) {
-            case RemoveLocalVolume removal -> Optional.of(removal.name());
-            case RetireVolume removal -> Optional.of(removal.name());
-            default -> Optional.empty();
-        });
+        Optional<String> removed = steps.stream()
+                .filter(node -> !(node.step() instanceof FenceNode))
+                .findFirst()
+                .flatMap(first -> switch (first.step()) {
+                    case RemoveLocalVolume removal -> Optional.of(removal.name());
+                    case RetireVolume removal -> Optional.of(removal.name());
+                    default -> Optional.empty();
+                });
         if (removed.isEmpty()) {
             return;
         }

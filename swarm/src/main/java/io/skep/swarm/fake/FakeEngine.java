@@ -303,7 +303,7 @@ public final class FakeEngine implements Connection {
         if (line.startsWith("journalctl -u docker -n 20000 ")) {
             return Optional.of(new CommandResult(0, VOTE_LOG_LINE, ""));
         }
-        if (isNatCommand(line)) {
+        if (isIptablesCommand(line)) {
             return Optional.of(member.runIptables(line));
         } else if (line.startsWith("curl -4 ")) {
             return Optional.of(containers.legacyInfo(line));
@@ -314,8 +314,8 @@ public final class FakeEngine implements Connection {
         return succeeds ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
     }
 
-    private static boolean isNatCommand(String line) {
-        return line.startsWith("iptables -w 10 -t nat ") || line.startsWith("ip6tables -w 10 -t nat ");
+    private static boolean isIptablesCommand(String line) {
+        return line.startsWith("iptables -w 10 -t ") || line.startsWith("ip6tables -w 10 -t ");
     }
 
     /** Returns every recorded request as one line: the method, the path with its query, and the body. */
@@ -366,7 +366,7 @@ public final class FakeEngine implements Connection {
         }
         commands.add(command.line());
         Optional.ofNullable(sideEffects.remove(command.line())).ifPresent(Runnable::run);
-        return isNatCommand(command.line()) || command.equals(NodeIdentity.READ_CERTIFICATE)
+        return isIptablesCommand(command.line()) || command.equals(NodeIdentity.READ_CERTIFICATE)
                 ? answer(command).orElseThrow()
                 : answers.getOrDefault(command.line(), new CommandResult(1, "", ""));
     }

@@ -31,7 +31,7 @@ public final class FakeMember {
     private String unlockKey = "";
     private String advertiseAddress = "";
     private List<String> managers = List.of();
-    private final List<String> natRules = new ArrayList<>();
+    private final List<String> iptablesRules = new ArrayList<>();
     private final Runnable changeListener;
     private final LocalNetworks networks;
 
@@ -98,35 +98,39 @@ public final class FakeMember {
         return advertiseAddress;
     }
 
-    /** Simulates a command on the host's NAT table, such as {@code iptables -w 10 -t nat -I OUTPUT ...}. */
+    /** Simulates a command such as {@code iptables -w 10 -t nat -I OUTPUT ...}. Only NAT rules have an effect. */
     CommandResult runIptables(String line) {
         String[] args = line.split(" ", 7);
         String rule = args.length > 6 ? args[6] : "";
-        boolean exists = natRules.contains(rule);
+        boolean exists = iptablesRules.contains(rule);
         switch (args[5]) {
             case "-S" -> {
                 return new CommandResult(
                         0,
                         "-P OUTPUT ACCEPT\n"
-                                + natRules.stream()
-                                        .map(natRule -> "-A " + natRule + "\n")
+                                + iptablesRules.stream()
+                                        .map(each -> "-A " + each + "\n")
                                         .collect(Collectors.joining()),
                         "");
             }
             case "-C" -> {
                 return new CommandResult(exists ? 0 : 1, "", "");
             }
-            case "-D" -> natRules.remove(rule);
-            default -> natRules.add(rule);
+            case "-D" -> iptablesRules.remove(rule);
+            default -> iptablesRules.add(rule);
         }
         markDirty();
         changeListener.run();
         return new CommandResult(0, "", "");
     }
 
+    public List<String> iptablesRules() {
+        return List.copyOf(iptablesRules);
+    }
+
     /** Returns the endpoint that a connection to the given endpoint reaches after the NAT rules are applied. */
     String applyNat(String endpoint) {
-        return natRules.stream()
+        return iptablesRules.stream()
                 .map(DNAT_RULE::matcher)
                 .filter(rule -> rule.find() && endpoint.equals(rule.group(1) + ":" + rule.group(2)))
                 .map(rule -> rule.group(3))
@@ -187,7 +191,7 @@ public final class FakeMember {
                 .put("advertised", advertiseAddress)
                 .put("swarm", currentSwarm == null ? "" : currentSwarm.key())
                 .put("managers", String.join(" ", managers))
-                .put("rules", String.join("\n", natRules));
+                .put("rules", String.join("\n", iptablesRules));
         document.set("networks", networks.toJson());
         return document;
     }
@@ -200,8 +204,8 @@ public final class FakeMember {
         advertiseAddress = document.path("advertised").asString("");
         swarm = currentSwarm;
         networks.restore(document.path("networks"));
-        natRules.clear();
-        document.path("rules").asString("").lines().forEach(natRules::add);
+        iptablesRules.clear();
+        document.path("rules").asString("").lines().forEach(iptablesRules::add);
         String addresses = document.path("managers").asString("");
         managers = addresses.isEmpty() ? List.of() : List.of(addresses.split(" ", -1));
     }

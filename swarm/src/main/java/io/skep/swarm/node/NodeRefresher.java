@@ -22,6 +22,7 @@ import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.manager.SwarmOutputs;
+import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.StaleAddress;
 import io.skep.swarm.node.model.ManualDrain;
@@ -138,6 +139,7 @@ final class NodeRefresher {
         boolean joined = isMember && !hasMoved(context, target, localView);
         Entries values = withStaleAddress(
                 NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView);
+        values = withFence(values, entry.get(), localView);
         if (joined && localView instanceof LocalView.Reported(Membership membership) && membership.isOnlyManager()) {
             values = OnlyManagerAddress.observe(context, target, manager.engine(), membership, values);
         }
@@ -190,6 +192,14 @@ final class NodeRefresher {
                         .filter(restored -> !restored.equals(node))
                         .flatMap(restored -> NodeDocument.storedId(context, restored))
                         .equals(Optional.of(id));
+    }
+
+    /** A fence, and the pause that belongs to it, are no difference until the host answers again. */
+    private static Entries withFence(Entries values, NodeView entry, LocalView localView) {
+        if (FenceNode.isFenced(entry) && localView instanceof LocalView.Reported) {
+            return values.with(NodeDocument.FENCED, Values.bool(true));
+        }
+        return FenceNode.isPausedByFence(entry) ? values.with("availability", Values.text("active")) : values;
     }
 
     private static Entries withStaleAddress(Entries values, NodeView entry, LocalView localView) {

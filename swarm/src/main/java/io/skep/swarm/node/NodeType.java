@@ -49,6 +49,7 @@ import io.skep.swarm.node.membership.AwaitNode;
 import io.skep.swarm.node.membership.CheckQuorum;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.node.membership.IdentifyNode;
 import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.node.membership.LeaveSwarm;
@@ -57,6 +58,7 @@ import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.RemoveNode;
 import io.skep.swarm.node.membership.RenewAddresses;
 import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.UnfenceNode;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.membership.UpdateManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
@@ -82,6 +84,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                                     "Whether both the host's engine and the managers report this node as a member.")
                             .replacing(),
                     optional(NodeDocument.LOCKED, new Type.Bool(), "Whether the manager is locked."),
+                    optional(NodeDocument.FENCED, new Type.Bool(), "Whether the other nodes drop this node's gossip."),
                     optional(
                             NodeDocument.STALE_ADDRESS,
                             new Type.Text(),
@@ -222,9 +225,13 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
-        return OnlyManagerAddress.revise(differences, observed).stream()
-                .filter(difference -> !removesHostLabel(difference))
-                .toList();
+        List<Difference> revised = new ArrayList<>(OnlyManagerAddress.revise(differences, observed));
+        revised.removeIf(NodeType::removesHostLabel);
+        if (observed.get(NodeDocument.FENCED) instanceof Value.Bool fenced) {
+            revised.add(
+                    new Difference(NodeDocument.FENCED, fenced, Values.bool(false), /* forcesReplacement= */ false));
+        }
+        return revised;
     }
 
     /** Returns whether a difference would remove {@link NodeDocument#HOST_LABEL}, which a node keeps once it has it. */
@@ -300,6 +307,9 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         String swarmFate = hasDesiredManager(context) ? DemoteNode.SWARM_STAYS : DemoteNode.SWARM_ENDS;
         List<Step> steps = new ArrayList<>();
+        if (hasDesiredManager(context) && FenceNode.isNeeded(context, address.host())) {
+            steps.add(new FenceNode(address, address.host()));
+        }
         if (NodeSpec.of(before).isManager()) {
             steps.add(new DemoteNode(address, swarmFate));
         }
@@ -349,6 +359,8 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                 Map.entry("ActivateNode", ActivateNode.class),
                 Map.entry("LeaveSwarm", LeaveSwarm.class),
                 Map.entry("RecogniseNode", IdentifyNode.class),
+                Map.entry("FenceNode", FenceNode.class),
+                Map.entry("UnfenceNode", UnfenceNode.class),
                 Map.entry("RemoveNode", RemoveNode.class),
                 Map.entry("UpdateManagerAddress", UpdateManagerAddress.class),
                 Map.entry("RenewAddresses", RenewAddresses.class));

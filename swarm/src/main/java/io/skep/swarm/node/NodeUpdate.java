@@ -24,6 +24,7 @@ import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.IdentifyNode;
 import io.skep.swarm.node.membership.PromoteNode;
+import io.skep.swarm.node.membership.UnfenceNode;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.NodeDocument;
@@ -119,6 +120,9 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         List<Step> steps = new ArrayList<>();
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
+        }
+        if (hasDifference(NodeDocument.FENCED)) {
+            steps.add(new UnfenceNode(address));
         }
         steps.addAll(OnlyManagerAddress.updateSteps(change, context));
         if (needsEngineCheck()) {

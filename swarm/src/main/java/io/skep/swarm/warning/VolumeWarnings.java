@@ -156,8 +156,7 @@ public final class VolumeWarnings {
             "lost-host-may-run",
             "Lost host may still be running",
             "A host that `-lost` gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
-                    + " clients that reach it write to its old data. After it reconnects, other services can reach"
-                    + " those tasks for about a minute, or without end if its node was removed.",
+                    + " clients that reach it write to its old data.",
             "Power the host off, which ends its tasks for good. Until then, take it out of DNS.");
 
     public static final WarningType VOLUME_STAYS_ON_LOST_HOST = WarningType.notice(

@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Difference;
@@ -10,6 +11,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -83,10 +85,18 @@ public final class Drift {
                         ? List.of()
                         : List.of(new Change.Update(address, before(inputs, stored), values, differences));
             }
+            case Observed.Absent _ when wasOnSilentHost(inputs, stored) -> List.of();
             case Observed.Absent _ ->
                 List.of(new Change.Delete(address, before(inputs, stored), "it no longer exists"));
             case Observed.Foreign _, Observed.Unreachable _ -> List.of();
         };
+    }
+
+    /** A resource that moves off a silent host is looked for on its new one. That says nothing about the old one. */
+    private static boolean wasOnSilentHost(PlanInputs inputs, ResourceState stored) {
+        return OnHosts.hostsOf(inputs.types().of(stored.address()), stored.address(), stored.spec()).stream()
+                .map(host -> inputs.observed().getOrDefault(host, new Observed.Absent()))
+                .anyMatch(host -> Silence.reason(host).isPresent());
     }
 
     /** The attributes of a provider's object are its outputs. */

@@ -83,15 +83,21 @@ public record ApplyNodeSettings(
         OwnerLabels.remove(labels, removedLabels);
         settings.labels().known().forEach(labels::put);
         if (settings.exclusive().is(true)) {
-            // Remove every label that the topology does not set, except skep's own labels for volumes and for the
-            // host's name.
+            // Remove every label that the topology does not set, except skep's own labels for volumes, fences and
+            // the host's name.
             labels.retain(labels.propertyNames().stream()
                     .filter(key -> settings.labels().known().containsKey(key)
                             || LocalVolumeSpec.isGate(key)
+                            || FenceNode.isLabel(key)
                             || key.equals(NodeDocument.HOST_LABEL))
                     .toList());
         }
         new DocumentWriter(desired, current).text("availability", "Availability");
+        if (labels.has(FenceNode.FENCED)
+                && current.path("Availability").asString("").equals("active")) {
+            current.put("Availability", "pause");
+            labels.put(FenceNode.PAUSED, "true");
+        }
         if (settings.isManager()) {
             current.put("Role", NodeSpec.MANAGER);
         }

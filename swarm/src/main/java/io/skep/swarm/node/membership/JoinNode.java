@@ -152,6 +152,8 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         String availability = NodeSpec.of(context.resolve(spec)).availability().get();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
+        // The host is in no swarm by now, so it has no old tasks to hide.
+        new GossipFence(context, addresses.advertise()).lift();
         fitNetworks(context, engine, parameters.swarm(), addresses.overlayAddress());
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));

@@ -82,9 +82,19 @@ public record LeaveSwarm(
         if (membership.isManager() && !demoted) {
             checkLastManagerMayLeave(context, engine, storedId.get());
         }
+        removeFences(context, storedId.get());
         boolean force = membership.isManager() || !membership.isActive();
         engine.leaveSwarm(force);
         return Entries.NONE;
+    }
+
+    private void removeFences(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        if (!Managers.hasNoSwarm(context)) {
+            Optional<NodeView> node = Managers.execute(context, manager -> manager.findNode(id));
+            if (node.isPresent()) {
+                GossipFence.removeAll(context, host(), node.get());
+            }
+        }
     }
 
     /**

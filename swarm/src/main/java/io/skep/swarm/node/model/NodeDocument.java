@@ -38,6 +38,9 @@ public final class NodeDocument {
     public static final String OTHER_LABELS = "other_labels";
     /** The attribute that holds an address which a manager still advertises but no longer has. */
     public static final String STALE_ADDRESS = "former_address";
+
+    /** An observed value that a node has only if its host was given up, and answers again. */
+    public static final String FENCED = "fenced";
     /** The observed value that is true if the host is a manager of a second swarm with this swarm's ID. */
     public static final String SECOND_SWARM = "second_swarm";
 
@@ -110,16 +113,19 @@ public final class NodeDocument {
         return List.copyOf(keys);
     }
 
-    /** Returns the outputs to store for a node. */
-    public static Entries outputs(NodeView entry) {
-        // A leader may report its own address as 0.0.0.0. The other nodes use its Raft address.
-        String address = entry.address().isEmpty() || entry.address().equals("0.0.0.0")
+    /** Returns a node's IP address. A leader may report its own as 0.0.0.0, and the other nodes use its Raft address. */
+    public static String addressOf(NodeView entry) {
+        return entry.address().isEmpty() || entry.address().equals("0.0.0.0")
                 ? host(entry.raftAddress())
                 : entry.address();
+    }
+
+    /** Returns the outputs to store for a node. */
+    public static Entries outputs(NodeView entry) {
         return new ObservedValues()
                 .put(NodeOutputs.NODE_ID, text(entry.id()))
                 .put("role", text(entry.role()))
-                .put("address", Values.text(address))
+                .put("address", Values.text(addressOf(entry)))
                 .put("hostname", text(entry.hostname()))
                 .entries();
     }

@@ -69,10 +69,29 @@ class LostHostTest extends FleetFixture {
         assertThat(output)
                 .contains("snapshot " + snapshot, "5 hours old", "Later writes are missing", "Power bravo off")
                 .contains("volume db was restored on charlie")
-                .doesNotContain("moved from");
+                .doesNotContain("moved from", "has been deleted", "list its node as ready");
         assertRestoredOn("charlie", "saved");
         assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("volume.db", "backup.db");
         assertThat(world.runBackupTimer("charlie", "db")).isPresent();
+    }
+
+    @Test
+    void a_lost_node_is_fenced_until_an_apply_takes_it_back() throws IOException, InterruptedException {
+        loseBravoAndChooseCharlie();
+        succeed("apply", "-auto-approve", "-lost=bravo");
+        assertThat(rulesOf("alpha")).singleElement().asString().contains("7946", "DROP");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("node.bravo");
+
+        world.bringBack("bravo");
+        clock.pause(Duration.ofMinutes(1));
+        assertThat(availabilities()).containsOnlyOnce("pause");
+        succeed("apply", "-auto-approve");
+
+        assertThat(rulesOf("alpha")).isEmpty();
+        assertThat(availabilities()).containsOnly("active");
+        assertThat(swarm().objects("nodes").toString()).doesNotContain("fence");
+        assertRestoredOn("charlie", "saved");
+        assertNoChanges();
     }
 
     @Test
@@ -236,8 +255,18 @@ class LostHostTest extends FleetFixture {
         assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("Dump cannot be loaded");
     }
 
+    private List<String> rulesOf(String host) {
+        return world.engine(host).member().iptablesRules();
+    }
+
+    private List<String> availabilities() {
+        return swarm().objects("nodes").stream()
+                .map(node -> node.at("/Spec/Availability").asString())
+                .toList();
+    }
+
     private void loseBravoAndChooseCharlie() throws IOException {
-        world.cutOff("bravo");
+        world.takeDown("bravo");
         edit("host = host.bravo", "host = host.charlie");
     }
 

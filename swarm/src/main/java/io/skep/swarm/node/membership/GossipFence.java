@@ -1,0 +1,129 @@
+package io.skep.swarm.node.membership;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.WithoutEffect;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Keeps the tasks of a lost node out of the other nodes' service discovery, with an iptables rule on each of them.
+ *
+ * <p>Nodes tell each other of their tasks by gossip, which the managers do not control. A node that reconnects announces its
+ * old tasks at once. It stops them up to a minute later, and never if it was removed from the swarm.
+ *
+ * <p>The rule drops only TCP, over which a node rejoins the gossip. It lets SYN packets through, so that the preflight
+ * checks of a later join find the port open. A label on each node that has the rule tells where to remove it, whatever
+ * becomes of the state.
+ */
+final class GossipFence {
+
+    /** The start of that label's key. The lost node's IP address follows it. */
+    static final String LABEL_PREFIX = "io.skep.fence.";
+
+    private static final String RULE =
+            "-p tcp ! --syn -m multiport --ports 7946 -m comment --comment skep-fence -j DROP";
+
+    private final ApplyContext context;
+    private final String ip;
+
+    GossipFence(ApplyContext context, String ip) {
+        this.context = context;
+        this.ip = ip;
+    }
+
+    /** Adds the rule on every node that is ready and answers. */
+    void raise() throws RemoteException, InterruptedException {
+        for (NodeView node : Managers.execute(context, EngineApi::nodes)) {
+            Optional<Address> host = answeringHost(node);
+            if (node.isReady() && host.isPresent()) {
+                editLabels(node, labels -> labels.put(LABEL_PREFIX + ip, "true"));
+                addRule(host.get());
+            }
+        }
+    }
+
+    /** Removes the rule from every node that has it. Changes nothing if there is no fence for this address. */
+    void lift() throws RemoteException, InterruptedException {
+        for (NodeView node : Managers.execute(context, EngineApi::nodes)) {
+            if (!node.labels().has(LABEL_PREFIX + ip)) {
+                continue;
+            }
+            Optional<Address> host = answeringHost(node);
+            if (host.isPresent()) {
+                removeRule(host.get());
+                editLabels(node, labels -> labels.remove(LABEL_PREFIX + ip));
+            } else {
+                context.progress("warning: " + node.displayName() + " does not answer, so it drops the gossip of " + ip
+                        + " until it reboots");
+            }
+        }
+    }
+
+    /** Removes all rules from a host whose node leaves the swarm, because the labels go with the node. */
+    static void removeAll(ApplyContext context, Address host, NodeView node)
+            throws RemoteException, InterruptedException {
+        for (String key : node.labels().propertyNames()) {
+            if (key.startsWith(LABEL_PREFIX)) {
+                new GossipFence(context, key.substring(LABEL_PREFIX.length())).removeRule(host);
+            }
+        }
+    }
+
+    private Optional<Address> answeringHost(NodeView node) {
+        return context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, node.id()).stream()
+                .map(Address::host)
+                .filter(host ->
+                        !context.isSilent(host) && !context.observed(host).isStopped())
+                .findFirst();
+    }
+
+    @WithoutEffect("no constraint names this label")
+    private void editLabels(NodeView node, Consumer<ObjectNode> edit) throws RemoteException, InterruptedException {
+        Managers.execute(
+                context,
+                manager -> manager.updateNode(node.id(), spec -> {
+                    edit.accept(spec.withObjectProperty("Labels"));
+                    return spec;
+                }));
+    }
+
+    /** A failure only warns, because it must not keep a database down. */
+    private void addRule(Address host) throws RemoteException, InterruptedException {
+        Connection connection = context.connect(host);
+        if (!hasRule(connection)
+                && !connection.run(Command.mutating(words("-I"))).isSuccess()) {
+            context.progress("warning: iptables on " + host.label() + " cannot drop the gossip of " + ip
+                    + ". Power that machine off, or services may reach its old tasks when it reconnects");
+        }
+    }
+
+    private void removeRule(Address host) throws RemoteException, InterruptedException {
+        Connection connection = context.connect(host);
+        Command delete = Command.mutating(words("-D"));
+        if (hasRule(connection) && !connection.run(delete).isSuccess()) {
+            throw new RemoteException(
+                    host.label() + ": could not remove an iptables rule: " + delete.line(), /* retryable= */ true);
+        }
+    }
+
+    private boolean hasRule(Connection connection) throws RemoteException, InterruptedException {
+        return connection.query(Command.readOnly(words("-C"))).isSuccess();
+    }
+
+    private String[] words(String operation) {
+        String program = ip.contains(":") ? "ip6tables" : "iptables";
+        return String.join(" ", List.of(program, "-w 10 -t filter", operation, "INPUT -s", ip, RULE))
+                .split(" ", -1);
+    }
+}
