@@ -24,6 +24,8 @@ import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.DeclaredVolumeType;
+import io.skep.swarm.data.StrandedCopies;
+import io.skep.swarm.data.StrandedCopy;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
 import io.skep.swarm.data.VolumeWriters;
@@ -96,12 +98,15 @@ public final class SwarmTypes {
      * @param outageSteps the steps that a node's engine needs around an outage
      */
     public static List<ResourceType> resources(OutageSteps outageSteps, BuilderSetup builderSetup) {
-        return resources(outageSteps, builderSetup, _ -> false);
+        return resources(outageSteps, builderSetup, _ -> false, (_, _, _) -> List.of());
     }
 
     /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
     public static List<ResourceType> resources(
-            OutageSteps outageSteps, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
+            OutageSteps outageSteps,
+            BuilderSetup builderSetup,
+            Predicate<String> deletesMachines,
+            StrandedCopy.TimerRemoval timers) {
         SwarmTeardown teardown = new SwarmTeardown(deletesMachines);
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes(), teardown),
@@ -111,7 +116,7 @@ public final class SwarmTypes {
                 new NetworkType(),
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
-                new DeclaredVolumeType(),
+                new DeclaredVolumeType(timers),
                 new ImageType(builderSetup),
                 new NodeImagesType(),
                 new ServiceType());
@@ -159,6 +164,7 @@ public final class SwarmTypes {
                 new VolumeWriters(),
                 new AnonymousVolumes(),
                 new VolumesAroundHosts(),
+                new StrandedCopies(),
                 new RetentionSurvey(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),

@@ -55,7 +55,9 @@ public record Snapshot(
          * The snapshot is tagged as good, but belongs to a later family than the volume. No tag has this quality: only
          * {@link Snapshot#forSeries} assigns it.
          */
-        OTHER_VOLUME("other-volume", "is of another volume of this name, as in a second cluster");
+        OTHER_VOLUME("other-volume", "is of another volume of this name, as in a second cluster"),
+        /** The snapshot is tagged as good, but was taken after its {@linkplain SeriesEnd series had ended}. */
+        STRANDED("stranded", "is of a host that was given up");
 
         private final String word;
         private final String flaw;
@@ -89,6 +91,15 @@ public record Snapshot(
         return series.isEmpty() ? 0 : Long.parseLong(series);
     }
 
+    private Snapshot withQuality(Quality other) {
+        return new Snapshot(id, time, other, series, atRest, manual, offset);
+    }
+
+    /** Returns this snapshot as it counts if its series ended at that time. */
+    Snapshot endingAt(Instant end) {
+        return isGood() && time.isAfter(end) ? withQuality(Quality.STRANDED) : this;
+    }
+
     Snapshot inWholeSeconds() {
         return new Snapshot(id, time.truncatedTo(ChronoUnit.SECONDS), quality, series, atRest, manual, offset);
     }
@@ -98,14 +109,17 @@ public record Snapshot(
         return rank() / FAMILY_SIZE;
     }
 
+    /** Returns whether this snapshot is from before a restore that gave the same volume the given series. */
+    public boolean precedes(long volumeSeries) {
+        return family() == volumeSeries / FAMILY_SIZE && rank() < volumeSeries;
+    }
+
     /**
      * Returns this snapshot as a volume of the given series must treat it. A good snapshot of a later family becomes
      * {@link Quality#OTHER_VOLUME}, so that a restore does not choose it by default.
      */
     public Snapshot forSeries(long volumeSeries) {
-        return isGood() && rank() / FAMILY_SIZE > volumeSeries / FAMILY_SIZE
-                ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest, manual, offset)
-                : this;
+        return isGood() && rank() / FAMILY_SIZE > volumeSeries / FAMILY_SIZE ? withQuality(Quality.OTHER_VOLUME) : this;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.skep.plans.schedule;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.schedule.Snapshot.Quality;
 import io.skep.plans.text.value.ValuePrinter;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * <li>{@code run:manual} and {@code lineage:ID}, with the state's lineage, mark a backup that skep started outside the
  *     schedule: for {@code skep volume backup}, or before removing the volume.
  * <li>{@code at-rest} means that the backup's command was skipped, because nothing used the volume.
+ * <li>{@code db:ended} and {@code sealed:2001} belong to a {@link SeriesEnd}.
  * </ul>
  *
  * <p>The lineage tag lets skep find a volume's snapshots after the topology is renamed. Suppose that topology
@@ -45,7 +47,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
 
     public static final SnapshotListing NONE = new SnapshotListing(List.of(), List.of());
 
-    private static final String SERIES = "series:";
+    private static final String SERIES = "(series|sealed):\\d{1,18}";
     private static final String LINEAGE = "lineage:";
     private static final String MANUAL = "run:manual";
     private static final String AT_REST = "at-rest";
@@ -64,6 +66,10 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
         /** Returns the <em>origin</em>: the topology name and the family, such as {@code shop/2} for series 2001. */
         String origin() {
             return topology + "/" + snapshot.family();
+        }
+
+        String series() {
+            return topology + "/" + snapshot.rank();
         }
     }
 
@@ -88,6 +94,10 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
                 .filter(entry -> entry.volume().equals(volume) && entry.tags().contains(LINEAGE + owner.lineage()))
                 .map(Entry::origin)
                 .collect(Collectors.toSet());
+        Map<String, Instant> ends = entries.stream()
+                .filter(entry -> entry.tags().contains(SeriesEnd.tag(volume)))
+                .collect(Collectors.toMap(
+                        Entry::series, entry -> entry.snapshot().time(), (first, _) -> first));
 
         List<Snapshot> own = new ArrayList<>();
         List<Other> others = new ArrayList<>();
@@ -95,7 +105,7 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
             Snapshot snapshot = entry.snapshot().inWholeSeconds();
             boolean isOfThisTopology = entry.topology().equals(owner.topology()) || ownOrigins.contains(entry.origin());
             if (entry.volume().equals(volume) && isOfThisTopology) {
-                own.add(snapshot);
+                own.add(snapshot.endingAt(ends.getOrDefault(entry.series(), Instant.MAX)));
             } else if (snapshot.isGood() && !entry.volume().isEmpty()) {
                 others.add(new Other(entry.topology(), entry.volume(), snapshot));
             }
@@ -110,8 +120,8 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
         String id = json.path("id").asString("");
         OffsetDateTime time = OffsetDateTime.parse(json.path("time").asString(""));
         String series = tags.stream()
-                .filter(tag -> tag.matches(SERIES + "\\d{1,18}"))
-                .map(tag -> tag.substring(SERIES.length()))
+                .filter(tag -> tag.matches(SERIES))
+                .map(tag -> tag.substring(tag.indexOf(':') + 1))
                 .findFirst()
                 .orElse("");
         Snapshot snapshot = new Snapshot(

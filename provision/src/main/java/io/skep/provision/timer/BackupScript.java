@@ -16,7 +16,15 @@ final class BackupScript {
 
     static final String RECORDS = Scripts.load(BackupScript.class, "records.sh");
 
-    private static final String BACKUP = Scripts.load(BackupScript.class, "backup.sh");
+    private static final String SERIES = Scripts.load(BackupScript.class, "series.sh");
+    private static final String BACKUP = SERIES + Scripts.load(BackupScript.class, "backup.sh");
+    private static final String DRILL = SERIES + Scripts.load(BackupScript.class, "drill.sh");
+
+    /** The SHA-256 of what skep 0.5.0 wrote in place of {@link #BACKUP}. */
+    private static final String BACKUP_OF_0_5 = "857664dedb1c3ecaa0197102f3e967617c9d1be01bef5eca6d088347eb4ffbfc";
+
+    /** The SHA-256 of what skep 0.4.0 and 0.5.0 wrote in place of {@link #DRILL}. */
+    private static final String DRILL_OF_0_5 = "dd44c36b310dd099faac356108e4c1f90559786a01af949f601d494c37b9e47d";
 
     /** The SHA-256 of the end of the file that skep 0.4.0 wrote, from its {@code backup.sh} on. */
     private static final String DIGEST_OF_0_4 = "22cf7c62b088d879ee63a87ad1184f59ed16464ba0dc838a572d7f9986013f06";
@@ -65,21 +73,29 @@ final class BackupScript {
 
     /**
      * Returns whether a file is what an earlier release wrote for a script. The code that skep 0.3.0 wrote varies with
-     * the spec, so it is recognized by one characteristic line. The code of 0.4.0 is recognized by its digest.
+     * the spec, so it is recognized by one characteristic line. The code of later releases is recognized by its digest.
      */
     static boolean isFromEarlierRelease(String file, TimerScript script) {
         if (file.lines().anyMatch(BackupRecord.OUTDATED_LINE::equals)) {
             return true;
         }
         String current = TimerFile.render(script);
-        int end = current.lastIndexOf(BACKUP);
-        return end >= 0
-                && file.startsWith(current.substring(0, end))
-                && TimerCommands.digest(file.substring(end)).equals(DIGEST_OF_0_4);
+        int start = current.lastIndexOf(SERIES);
+        if (!file.startsWith(current.substring(0, start))) {
+            return false;
+        }
+        boolean isDrill = current.startsWith(DRILL, start);
+        String code = file.substring(start);
+        String call = current.substring(start + (isDrill ? DRILL : BACKUP).length());
+        if (code.endsWith(call)) {
+            String functions = code.substring(0, code.length() - call.length());
+            return TimerCommands.digest(functions).equals(isDrill ? DRILL_OF_0_5 : BACKUP_OF_0_5);
+        }
+        return !isDrill && TimerCommands.digest(code).equals(DIGEST_OF_0_4);
     }
 
     /**
-     * Replaces the host's backup script if an earlier release wrote it. Such a script treats every backup as a
+     * Replaces the host's backup script if an earlier release wrote it. Before 0.5.0, it treats every backup as a
      * scheduled one, so it would apply {@code keep} and expire snapshots after a manual backup too.
      */
     static void update(Connection connection, Address host, BackupSpec spec)
@@ -105,7 +121,7 @@ final class BackupScript {
                                         drill.timeout().toSeconds(),
                                         Command.quote(check.getFirst()),
                                         Command.quoteAll(check.subList(1, check.size())))
-                        + Scripts.load(BackupScript.class, "drill.sh"),
+                        + DRILL,
                 "drill");
     }
 

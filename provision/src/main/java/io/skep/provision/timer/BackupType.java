@@ -18,6 +18,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.SeriesEnd;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -76,6 +77,11 @@ public final class BackupType extends TimerType implements Diffing {
     @Override
     boolean isFromEarlierRelease(String file, TimerScript script) {
         return BackupScript.isFromEarlierRelease(file, script);
+    }
+
+    @Override
+    Entries outputsOfCurrentScripts() {
+        return Entries.NONE.with(SeriesEnd.TIMER_STOPS, Values.bool(true));
     }
 
     /**
@@ -196,6 +202,11 @@ public final class BackupType extends TimerType implements Diffing {
                 address, hostOf(address, spec), BackupSpec.of(spec).volume());
     }
 
+    /** Returns the steps that remove a volume's timers and credentials from a host that no longer has the volume. */
+    public static List<Step> timerRemoval(Address address, Address host, String volume) {
+        return List.of(new RemoveBackupTimer(address, host, volume));
+    }
+
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
         if (BackupRepository.matches(command)) {
@@ -256,8 +267,9 @@ public final class BackupType extends TimerType implements Diffing {
                             backup.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8),
                             BackupScript.environmentOf(backup.volume()),
                             "0600");
-            new BackupType().install(context, address, spec);
-            return Entries.NONE;
+            BackupType type = new BackupType();
+            type.install(context, address, spec);
+            return type.outputsOfCurrentScripts();
         }
     }
 

@@ -10,9 +10,11 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.RestoredSnapshot;
+import io.skep.plans.schedule.SeriesEnd;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.resource.OnHostType;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +55,7 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
                     + ". Keep its password safe: no backup can be read without it");
         }
         Optional<RestoredSnapshot> restored = RestoredSnapshot.in(context.outputs(address.as(Kinds.VOLUME)));
+        finishInterruptedRestore(context, backup, snapshots.orElse(List.of()), restored);
         Command seed = BackupRecord.seedCommand(backup.volume(), snapshots.orElse(List.of()), restored);
         String series =
                 TimerCommands.output(connection.run(seed), host, "change").strip();
@@ -63,5 +66,22 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
                     + ", which stay. To list them, run: skep volume snapshots " + backup.volume());
         }
         return Entries.NONE;
+    }
+
+    /**
+     * Ends the series from which the volume was restored, if the restore was interrupted before it could do that. The
+     * outputs then lack the restored snapshot, and the newest good one is still of an earlier series.
+     */
+    private void finishInterruptedRestore(
+            ApplyContext context, BackupSpec backup, List<Snapshot> snapshots, Optional<RestoredSnapshot> restored)
+            throws RemoteException, InterruptedException {
+        long series = Values.longOf(context.outputs(address.as(Kinds.VOLUME)), "series")
+                .orElse(0L);
+        boolean wasCompleted = restored.map(RestoredSnapshot::series).equals(Optional.of(Long.toString(series)));
+        Optional<Snapshot> last = Snapshot.newestGood(snapshots).filter(newest -> newest.precedes(series));
+        if (!wasCompleted && last.isPresent()) {
+            new SeriesEnd(last.get().rank(), last.get().time(), /* seals= */ false)
+                    .record(context, backup, OnHostType.hostOf(address, spec));
+        }
     }
 }

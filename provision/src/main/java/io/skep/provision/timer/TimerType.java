@@ -82,6 +82,11 @@ public abstract class TimerType extends OnHostType implements Pinning {
         return false;
     }
 
+    /** Returns what the state records of a host that has this release's scripts, for the day that it does not answer. */
+    Entries outputsOfCurrentScripts() {
+        return Entries.NONE;
+    }
+
     private TimerCommands commands(Entries spec) {
         return new TimerCommands(group(spec));
     }
@@ -117,7 +122,9 @@ public abstract class TimerType extends OnHostType implements Pinning {
                 return present(spec, Values.text("inactive"));
             }
             boolean outdated = match == Match.EARLIER_RELEASE && replacesEarlierRelease(context, target);
-            return present(spec, outdated ? Values.text("outdated") : ACTIVE);
+            return new Observed.Present(
+                    spec.with(STATUS, outdated ? Values.text("outdated") : ACTIVE),
+                    match == Match.CURRENT ? outputsOfCurrentScripts() : Entries.NONE);
         }
         return present(target.spec(), Values.text("scripts differ"));
     }

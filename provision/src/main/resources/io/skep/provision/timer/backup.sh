@@ -195,11 +195,14 @@ back_up() { # [now [manual|last LINEAGE]]
     [ ! -L "$volume/_data" ] || fail "$root/volumes/$name/_data is a symbolic link, and restic would save only the link. Put the files there, or move the engine's data_root"
     read_series
     unlock
+    require_open_series
     cd -P "$volume" || exit
     if $last_one; then prepare_last; elif $dumps; then run_dump; fi
     save
     cd /
     exec 8>&-
+    # The volume may have been restored elsewhere during a long backup.
+    require_open_series
     if [ $reason = empty ]; then
         find_newest "$name"
         [ -z "$newest" ] || $last_one || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"

@@ -105,6 +105,7 @@ drill() { # [now]
     flock -n "${run%-drill}/lock" true || { echo 'waiting for the backup to end'; flock "${run%-drill}/lock" true; }
     read_series
     unlock
+    require_open_series
     find_newest "$name"
     good=$newest
     find_newest "$name" "$name:failed-drill"

@@ -80,7 +80,7 @@ abstract class BackupScriptFixture {
                 case $1 in
                   backup) %2$s; echo snapshot 1a2b3c4d saved ;;
                   tag) echo '5e6f7a8b  2020-01-02 03:04:05' >> %1$s/tagged ;;
-                  snapshots) cat %1$s/tagged 2> /dev/null || : ;;
+                  snapshots) case $* in *:ended*) ;; *) cat %1$s/tagged 2> /dev/null || : ;; esac ;;
                   forget) touch %1$s/forgot ;;
                 esac""".formatted(directory, backup));
     }
@@ -123,7 +123,7 @@ abstract class BackupScriptFixture {
         return result.output();
     }
 
-    private String relocated(String script) {
+    String relocated(String script) {
         return script.replaceAll("/(etc|run|var|usr/local)/", directory + "/$1/");
     }
 }

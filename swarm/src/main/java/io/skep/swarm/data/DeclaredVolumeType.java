@@ -18,6 +18,7 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.SeriesEnd;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -46,6 +47,12 @@ import java.util.stream.Stream;
  * volume.
  */
 public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing, OnHosts {
+
+    private final StrandedCopy.TimerRemoval timers;
+
+    public DeclaredVolumeType(StrandedCopy.TimerRemoval timers) {
+        this.timers = timers;
+    }
 
     private static boolean isLocal(Entries spec) {
         return LocalVolumeSpec.ifLocal(spec).isPresent();
@@ -287,11 +294,18 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 && EarlierData.returningCopy(context, volume).isEmpty();
     }
 
+    private List<Step> localSteps(Address volume, PlanContext context) {
+        return Stream.concat(
+                        StrandedCopies.steps(context, volume, timers).stream(),
+                        placementSteps(volume, context).stream())
+                .toList();
+    }
+
     /**
      * Returns the steps that give a local volume its data: from an old copy, from a snapshot, or from wherever it is
      * now.
      */
-    private static List<Step> localSteps(Address volume, PlanContext context) {
+    private static List<Step> placementSteps(Address volume, PlanContext context) {
         VolumeRoutes routes = new VolumeRoutes(context);
         Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
         if (returning.isPresent()) {
@@ -332,6 +346,9 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 backup = backup.with(RestoreVolume.LOAD_CONTAINER, container);
             }
         }
+        backup = backup.with(
+                SeriesEnd.TIMER_STOPS,
+                context.storedOutputs(volume.as(Kinds.BACKUP)).get(SeriesEnd.TIMER_STOPS));
         String snapshot = VolumeSurvey.of(context)
                 .newestSnapshot(volume)
                 .map(Snapshot::id)
@@ -370,6 +387,15 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         if (!isLocal(delete.before())) {
             return super.deleteSteps(delete, context);
         }
+        // The removal itself makes an old copy of what other hosts have, but would leave their timers.
+        Stream<Step> timerRemovals = StrandedCopies.steps(context, delete.address(), timers).stream()
+                .filter(step -> !(step instanceof StrandedCopy.SetAside))
+                .filter(_ -> context.change(delete.address()) instanceof Change.Delete);
+        return Stream.concat(removalSteps(delete, context).stream(), timerRemovals)
+                .toList();
+    }
+
+    private static List<Step> removalSteps(Change.Delete delete, PlanContext context) {
         LocalVolumeSpec before = LocalVolumeSpec.of(delete.before());
         Address host = before.hostAddress();
         Address volume = delete.address();
@@ -444,6 +470,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 RetireVolume.class,
                 "RemoveKeeper",
                 RemoveKeeper.class,
+                "SetAsideStrandedCopy",
+                StrandedCopy.SetAside.class,
                 "RemoveLocalVolume",
                 RemoveLocalVolume.class));
         return classes;

@@ -62,7 +62,7 @@ final class EarlierData {
             case REMOVED -> true;
             // After a destroy, a volume starts empty unless it has snapshots. If it has, the copy is the newer data.
             case DESTROYED -> VolumeSurvey.of(context).newestSnapshot(volume).isPresent();
-            case OTHER -> false;
+            case STRANDED, OTHER -> false;
         };
     }
 

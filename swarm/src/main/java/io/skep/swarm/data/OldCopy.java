@@ -1,7 +1,5 @@
 package io.skep.swarm.data;
 
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -27,6 +25,8 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
         REMOVED,
         /** The volume was destroyed together with its host, a server that stays. */
         DESTROYED,
+        /** The volume was restored or replaced while this host was away. This cause stays, and the copy has a keeper. */
+        STRANDED,
         /** The volume has other data now, or is on another host. */
         OTHER;
 
@@ -46,9 +46,8 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
     private static final String INFIX = ".old-";
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
 
-    /** Lists and measures the old copies on a host, whether or not their volumes are still declared. */
-    public static List<OldCopy> listOn(ReadContext context, Address host) throws RemoteException, InterruptedException {
-        return in(host, VolumeCopy.on(context, host, "all").readOldCopies(context));
+    static String nameAt(String volume, Instant time) {
+        return volume + INFIX + STAMP.format(time.atOffset(ZoneOffset.UTC));
     }
 
     /**
@@ -67,6 +66,10 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
         return name.substring(0, name.lastIndexOf(INFIX));
     }
 
+    public boolean isStranded() {
+        return cause == Cause.STRANDED;
+    }
+
     private String stamp() {
         return name.substring(name.lastIndexOf(INFIX) + INFIX.length());
     }
@@ -81,7 +84,7 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
     }
 
     /** Returns the command that gives this data to a volume. */
-    String restoreCommand(String volume) {
+    public String restoreCommand(String volume) {
         return "skep volume restore " + volume + " -copy=" + name;
     }
 }

@@ -103,7 +103,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         boolean isInUse = LocalVolumeSpec.before(context, address)
                 .filter(before -> before.status() != LocalVolumeSpec.Status.UNDECLARED)
                 .isPresent();
-        boolean pauses = isInUse && !LocalVolumeSpec.onlyStartsKeeper(context.change(address));
+        boolean pauses = isInUse && !LocalVolumeSpec.goesUnnoticed(context.change(address));
         return pauses || isInterruptible() ? List.of(new Effect.InterruptsUsers(address)) : List.of();
     }
 

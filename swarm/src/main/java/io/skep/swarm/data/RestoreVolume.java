@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.RestoredSnapshot;
+import io.skep.plans.schedule.SeriesEnd;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.Wording;
@@ -137,13 +138,16 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         // Keep the snapshot's series (see Snapshot) only if this host's copy is already in that
         // series. Otherwise start a new series, because the host that had the data before may still
         // add snapshots to the old one.
-        boolean continues = present.generation() > 0 && present.series().equals(restored.series());
+        boolean isLost = location.newest().isEmpty() && stored.generation() > 0;
+        // What this host has of a lost volume is a stranded copy.
+        VolumeCopy.Answer replaced = isLost ? VolumeCopy.Answer.of(Stream.empty()) : present;
+        boolean continues = replaced.generation() > 0 && replaced.series().equals(restored.series());
         try {
             gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
                     .distinct()
                     .toList());
             long generation = gate.nextGeneration();
-            long series = newSeries(generation, stored, present, snapshots);
+            long series = newSeries(generation, stored, replaced, snapshots);
             copy.run(context, "commit", generation, continues ? restored.series() : series);
         } catch (RemoteException | InterruptedException failure) {
             if (location.isActive()) {
@@ -152,6 +156,9 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
             throw failure;
         }
         gate.label(Optional.of(host), List.of(copy.name()));
+        if (isLost) {
+            endOf(stored.series(), restored, snapshots).record(context, BackupSpec.of(context.resolve(backup)), host);
+        }
         VolumeMove.retire(context, location, host);
         try {
             gate.await(
@@ -188,6 +195,17 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                     NextStep.manual("No service has started on the snapshot. Correct load in the backup block of "
                             + address + ". To see the snapshot's files, restore it with -to."));
         }
+    }
+
+    /**
+     * Returns the end of the lost copy's series. A plan restores the snapshot that was the newest when it was made, so
+     * any later one is stranded. A snapshot that the user has chosen says nothing about the later ones.
+     */
+    private SeriesEnd endOf(long series, Snapshot restored, List<Snapshot> snapshots) {
+        Snapshot last =
+                purpose.equals(LOST) ? restored : Snapshot.newestGood(snapshots).orElse(restored);
+        boolean timerStops = backup.get(SeriesEnd.TIMER_STOPS).equals(Values.bool(true));
+        return new SeriesEnd(series, last.time(), /* seals= */ !timerStops);
     }
 
     /**

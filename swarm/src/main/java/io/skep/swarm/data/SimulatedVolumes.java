@@ -53,6 +53,10 @@ public record SimulatedVolumes(
         return ROOT + oldCopy + "/skep-removed";
     }
 
+    private static String strandedFile(String oldCopy) {
+        return ROOT + oldCopy + "/skep-stranded";
+    }
+
     private static String marker(String name) {
         return ROOT + name + "/skep-copy";
     }
@@ -91,7 +95,7 @@ public record SimulatedVolumes(
         String run = "/run/skep-volumes/" + name;
         // These actions start the keeper or take the volume away, so the keeper is no longer
         // missing.
-        if (Set.of("mark", "keep", "commit", "retire", "erase", "give_up", "revive")
+        if (Set.of("mark", "keep", "commit", "retire", "erase", "give_up", "revive", "strand")
                 .contains(action)) {
             files.read(unkeptFile(name)).ifPresent(_ -> files.write(unkeptFile(name), Optional.empty()));
         }
@@ -105,8 +109,12 @@ public record SimulatedVolumes(
             case "room" -> {
                 return files.isFull() ? "=full \n" : "";
             }
-            case "copies" -> {
-                return describeOldCopies("");
+            case "copies", "inventory" -> {
+                return describeOldCopies("") + describeCompleteCopies();
+            }
+            case "strand" -> {
+                files.write(strandedFile(arguments.getFirst()), Optional.of("stranded"));
+                return retire(name, arguments.getFirst());
             }
             case "give_up" -> {
                 files.write(incoming, Optional.empty());
@@ -194,7 +202,7 @@ public record SimulatedVolumes(
     private List<String> oldCopies(String prefix) {
         return files.pathsStartingWith(ROOT + prefix).stream()
                 .map(path -> path.substring(ROOT.length(), path.indexOf('/', ROOT.length())))
-                .filter(volume -> volume.matches(".*\\.old-\\d+")
+                .filter(volume -> volume.matches(".*\\.old-[\\d-]+")
                         && files.read(dataFile(volume)).isPresent())
                 .distinct()
                 .toList();
@@ -204,7 +212,24 @@ public record SimulatedVolumes(
         return oldCopies(prefix).stream()
                 .map(old -> "=copy " + old + " "
                         + files.read(dataFile(old)).orElse("").length()
-                        + " " + files.read(removedFile(old)).orElse("other") + "\n")
+                        + " "
+                        + files.read(strandedFile(old))
+                                .or(() -> files.read(removedFile(old)))
+                                .orElse("other") + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String describeCompleteCopies() {
+        return files.pathsStartingWith(ROOT).stream()
+                .filter(path -> path.endsWith("/skep-copy"))
+                .map(path -> path.substring(ROOT.length(), path.lastIndexOf('/')))
+                .map(name -> "=complete %s %s %s %s\n"
+                        .formatted(
+                                name,
+                                files.read(marker(name)).orElse("0"),
+                                files.read(seriesFile(name)).orElse("0"),
+                                files.read("/etc/skep/timers/volume-" + name + ".backup")
+                                        .isPresent()))
                 .collect(Collectors.joining());
     }
 
@@ -222,6 +247,7 @@ public record SimulatedVolumes(
     }
 
     private void removeOldCopy(String old) {
+        files.write(strandedFile(old), Optional.empty());
         files.write(removedFile(old), Optional.empty());
         files.write(dataFile(old), Optional.empty());
     }
@@ -229,7 +255,9 @@ public record SimulatedVolumes(
     private String nextOldCopy(String name) {
         String prefix = name + ".old-";
         int last = oldCopies(prefix).stream()
-                .mapToInt(old -> Integer.parseInt(old.substring(old.lastIndexOf('-') + 1)))
+                .map(old -> old.substring(prefix.length()))
+                .filter(stamp -> stamp.matches("\\d+"))
+                .mapToInt(Integer::parseInt)
                 .max()
                 .orElse(0);
         return prefix + (last + 1);
@@ -254,11 +282,14 @@ public record SimulatedVolumes(
     }
 
     private String retire(String name) {
+        return retire(name, nextOldCopy(name));
+    }
+
+    private String retire(String name, String old) {
         Optional<String> data = files.read(dataFile(name));
         if (files.read(marker(name)).isEmpty() && data.orElse("").isEmpty()) {
             return "";
         }
-        String old = nextOldCopy(name);
         files.write(dataFile(old), data);
         remove(name);
         return "=old " + old + "\n";

@@ -123,9 +123,9 @@ public record VolumeCopy(Address host, String root, String name) {
         return Answer.of(query(context, "measure").lines());
     }
 
-    /** Reads and measures the old copies of all volumes on this host. */
-    Answer readOldCopies(ReadContext context) throws RemoteException, InterruptedException {
-        return Answer.of(query(context, "copies").lines());
+    /** Reads the complete copies and the old copies of all volumes on this host. Measures only the old ones. */
+    Answer readInventory(ReadContext context, boolean measure) throws RemoteException, InterruptedException {
+        return Answer.of(query(context, measure ? "copies" : "inventory").lines());
     }
 
     private String query(ReadContext context, String action) throws RemoteException, InterruptedException {

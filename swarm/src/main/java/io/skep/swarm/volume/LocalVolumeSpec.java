@@ -37,6 +37,9 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
      */
     public static final String KEEPER = BackupSpec.KEEPER;
 
+    /** The path of the difference by which a plan sets aside the copy on a host that has returned. */
+    public static final String STRANDED_COPY = "stranded_copy";
+
     private static final String GATE_PREFIX = "io.skep.volume.";
     private static final SpecReader<LocalVolumeSpec> READER = SpecReader.of(LocalVolumeSpec.class);
 
@@ -93,10 +96,13 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
         };
     }
 
-    /** Returns whether a change of a volume only starts its keeper, which the services do not notice. */
-    public static boolean onlyStartsKeeper(Change change) {
+    /** Returns whether a change of a volume only starts its keeper or sets stranded copies aside. */
+    public static boolean goesUnnoticed(Change change) {
         return change instanceof Change.Update update
-                && update.differences().stream().map(Difference::path).toList().equals(List.of(KEEPER));
+                && !update.differences().isEmpty()
+                && update.differences().stream()
+                        .map(Difference::path)
+                        .allMatch(List.of(KEEPER, STRANDED_COPY)::contains);
     }
 
     public Address hostAddress() {

@@ -6,7 +6,7 @@
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
 # The link skep-series names the series of the data's snapshots. It changes when the data is created or restored.
 # The old copy of a volume that was removed or destroyed has the link skep-removed, which says which, until the host has a volume of
-# that name again.
+# that name again. A copy that was stranded on this host has the link skep-stranded.
 set -euf
 IFS='
 '
@@ -95,12 +95,13 @@ retire() {
 }
 
 old_copies() { find "$root" -maxdepth 1 -name "$1.old-[0-9]*-[0-9]*" 2> /dev/null | sort; } # PATTERN
-say_copy() { say copy "${1##*/} $2 $(readlink "$1/skep-removed" || echo other)"; } # DIRECTORY BYTES
+say_copy() { say copy "${1##*/} $2 $(readlink "$1/skep-stranded" || readlink "$1/skep-removed" || echo other)"; } # DIRECTORY BYTES
 forget_removals() { for each in $(old_copies "$name"); do rm -f "$each/skep-removed"; done; }
 
 require_idle() { # OLD-COPY
     [ -d "$root/$1/_data" ] || die "there is no old copy named $1"
     using=$(docker ps --all --format '{{.Names}}' --filter "volume=$1")
+    using=$(echo "$using" | grep -vxF "$(keeper "$1")") || :
     [ -z "$using" ] || die "the container $(echo "$using" | head -n 1) mounts $1. Remove that container first"
 }
 
@@ -243,8 +244,15 @@ read | measure)
     say_free
     say_each user "$(users)"
     say_each label "$(labels "$name")" ;;
-copies) # of every volume
-    for old in $(old_copies '*'); do say_copy "$old" "$(bytes "$old")"; done ;;
+inventory | copies) # of every volume. The second also measures the old copies.
+    for old in $(old_copies '*'); do say_copy "$old" "$(if [ "$action" = copies ]; then bytes "$old"; else echo 0; fi)"; done
+    for marker in $(find "$root" -maxdepth 2 -name skep-copy 2> /dev/null | sort); do
+        each=${marker%/*} timer=false
+        [ ! -e "/etc/skep/timers/volume-${each##*/}.backup" ] || timer=true
+        # A copy may be renamed meanwhile.
+        number=$(readlink "$marker") || continue
+        say complete "${each##*/} $number $(readlink "$each/skep-series" || echo 0) $timer"
+    done ;;
 mark) # GENERATION, and SERIES unless the copy is marked already
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
@@ -329,6 +337,17 @@ written)
     if [ ! -e "$run/committed" ] || [ -n "$(newer "$run/committed" | head -n 1)" ]; then say written; fi ;;
 close) begin; discard; close ;;
 retire) begin; release "$name"; retire ;;
+strand) # OLD-COPY. Its data may be in no snapshot, so it has a keeper under both names throughout.
+    begin; discard; close
+    [ -n "$(generation "$volume")" ] || exit 0
+    docker volume create $(labels "$name") "$1" > /dev/null
+    keep "$1"
+    rename "$name" "$1"
+    ln -sfn stranded "$root/$1/skep-stranded"
+    rm -f "$root/$1/skep-copy"
+    release "$name"
+    unregister "$name"
+    say old "$1" ;;
 give_up) # removed, destroyed or other. A volume without files leaves no old copy.
     begin; discard; close
     [ -n "$(generation "$volume")" ] || exit 0
@@ -343,7 +362,7 @@ idle) require_idle "$1" ;; # OLD-COPY
 revive) # OLD-COPY GENERATION SERIES. The marker comes first, because the second volume is discarded unless it has one.
     begin; discard; require_idle "$1"
     docker volume create $(labels "$1") --label "io.skep.incoming=$name" "$staged" > /dev/null
-    rm -f "$root/$1/skep-removed" "$root/$1/skep-series"
+    rm -f "$root/$1/skep-removed" "$root/$1/skep-stranded" "$root/$1/skep-series"
     [ -z "$3" ] || ln -s "$3" "$root/$1/skep-series"
     mark "$root/$1" "$2"
     rename "$1" "$staged"
@@ -353,9 +372,9 @@ revive) # OLD-COPY GENERATION SERIES. The marker comes first, because the second
 rename_old) # OLD-COPY, which becomes a volume that skep has not taken over yet
     begin; require_idle "$1"
     if [ -n "$(generation "$volume")$(users)" ] || has_data; then die 'this host already has a volume of that name'; fi
-    rm -f "$root/$1/skep-copy"
+    rm -f "$root/$1/skep-copy" "$root/$1/skep-stranded"
     rename "$1" "$name" ;;
-erase_old) require_idle "$1"; docker volume rm "$1" > /dev/null ;; # OLD-COPY
+erase_old) require_idle "$1"; release "$1"; docker volume rm "$1" > /dev/null ;; # OLD-COPY
 erase)
     begin; discard; close
     [ -z "$(generation "$volume")" ] || { mark "$volume" 0; settle; } ;;

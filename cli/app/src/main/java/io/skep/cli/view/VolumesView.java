@@ -57,10 +57,14 @@ public record VolumesView(Instant now) {
                 copy.name(),
                 copy.host().label(),
                 Wording.bytes(copy.bytes()),
-                copy.time().map(time -> age(time) + " ago").orElse("unknown")));
+                copy.time().map(time -> age(time) + " ago").orElse("unknown")
+                        + (copy.isStranded() ? " (stranded)" : "")));
+        String stranded = copies.stream().anyMatch(OldCopy::isStranded)
+                ? "\nA stranded copy was left on a host that was given up. It may have writes that its volume lacks."
+                : "";
         return table.isEmpty()
                 ? ""
-                : "\n" + table.render() + "\n`skep volume restore VOLUME -copy=NAME` brings a copy back."
+                : "\n" + table.render() + stranded + "\n`skep volume restore VOLUME -copy=NAME` brings a copy back."
                         + " `skep volume erase NAME` frees its space.\n";
     }
 
@@ -202,6 +206,7 @@ public record VolumesView(Instant now) {
                 .with("host", copy.host().toString())
                 .with("name", copy.name())
                 .with("volume", copy.volume())
+                .with("stranded", copy.isStranded())
                 .with("time", format(copy.time()));
     }
 

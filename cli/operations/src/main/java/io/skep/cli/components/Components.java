@@ -46,6 +46,7 @@ import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.setting.HostSettings;
+import io.skep.provision.timer.BackupType;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.data.topology.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
@@ -109,7 +110,8 @@ public record Components(
         types.add(new CloudInitType());
         types.add(new HostType(NodeIdentity::isStoredNode, new EngineOutageSteps()));
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources(new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines));
+        types.addAll(SwarmTypes.resources(
+                new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines, BackupType::timerRemoval));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(/* simulated= */ false));
         blocks.addAll(ProvisionTypes.blocks());

@@ -19,15 +19,17 @@ import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Finds data that is less safe than a declared volume suggests, for {@code skep status}. There are three cases:
+ * Finds data that is less safe than a declared volume suggests, for {@code skep status}. There are four cases:
  *
  * <ul>
  *   <li>The volume's keeper does not run. That is the container that keeps {@code docker volume prune} from removing
  *       it.
  *   <li>A service writes to an anonymous volume, which is neither backed up nor moved.
  *   <li>The volume has backups, but no service mounts it.
+ *   <li>A host that was given up has returned with a copy of its own. See {@link StrandedData}.
  * </ul>
  */
 final class UnprotectedData {
@@ -38,10 +40,11 @@ final class UnprotectedData {
         List<Address> volumes = state.resources().keySet().stream()
                 .filter(address -> address.is(Kinds.VOLUME) && HealthInputs.isCreated(state, address))
                 .toList();
-        return FanOut.map(volumes, volume -> read(state, context, volume)).stream()
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        try (var stranded = FanOut.start(() -> StrandedData.read(context))) {
+            Stream<Problem> ofVolumes = FanOut.map(volumes, volume -> read(state, context, volume)).stream()
+                    .flatMap(List::stream);
+            return Stream.concat(ofVolumes, stranded.get().stream()).distinct().toList();
+        }
     }
 
     private static List<Problem> read(State state, ReadContext context, Address address) throws InterruptedException {

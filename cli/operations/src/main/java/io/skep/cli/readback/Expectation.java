@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.data.EraseOldCopy;
 import io.skep.swarm.data.RestoreOldCopy;
+import io.skep.swarm.data.StrandedCopy;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.HostImpact;
@@ -134,6 +135,14 @@ final class Expectation {
             case EraseOldCopy erase -> erase.copy().equals(name);
             default -> false;
         });
+    }
+
+    /** Returns whether a step is there to rename the stranded copy that has this name on a host. */
+    boolean setsAside(String name, Address host) {
+        return index.plan().steps().stream()
+                .anyMatch(planned -> planned.step() instanceof StrandedCopy.SetAside step
+                        && step.name().equals(name)
+                        && step.target().equals(host));
     }
 
     /** Returns whether the plan leaves a host's node drained on purpose. */

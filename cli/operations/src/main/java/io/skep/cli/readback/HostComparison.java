@@ -151,7 +151,7 @@ final class HostComparison {
 
     private RunFinding removedVolume(String name) {
         Verdict verdict = judge(
-                impact.volumes().contains(name) || expected.mayTakeVolume(name),
+                impact.volumes().contains(name) || expected.mayTakeVolume(name) || expected.setsAside(name, host),
                 engineWentDown() || expected.hasWorkedOnVolume(name));
         String whatHappened = after.contents().allVolumes().stream()
                 .filter(copy -> copy.startsWith(name + ".old-")

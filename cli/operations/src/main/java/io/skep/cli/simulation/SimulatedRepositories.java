@@ -3,6 +3,7 @@ package io.skep.cli.simulation;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.schedule.BackupRepository;
+import io.skep.plans.schedule.SeriesEnd;
 import io.skep.swarm.data.SimulatedVolumes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -37,7 +38,7 @@ final class SimulatedRepositories {
         boolean isEmpty = data.get().isEmpty();
         List<String> tags = new ArrayList<>(List.of(isEmpty ? volume + ":empty" : volume));
         host.files().read(SimulatedVolumes.seriesFile(volume)).ifPresent(series -> tags.add("series:" + series));
-        String id = "%08x".formatted(0x5a000001 + snapshots.size());
+        String id = nextId();
         snapshots.add(new Stored(
                 id,
                 exported(exports.get(), "RESTIC_REPOSITORY"),
@@ -49,9 +50,13 @@ final class SimulatedRepositories {
         return Optional.of(id);
     }
 
-    /** Answers a command that lists a repository with snapshots. Returns empty for any other command. */
+    /** Answers a command that ends a series, or lists a repository with snapshots. Returns empty for any other command. */
     synchronized Optional<CommandResult> respond(Command command) {
-        if (!BackupRepository.matches(command) || !command.line().contains(" snapshots --json")) {
+        int start = command.line().lastIndexOf("' " + SeriesEnd.SCRIPT_NAME + " ");
+        if (start >= 0) {
+            endSeries(command, List.of(command.line().substring(start + 2).split(" ", -1)));
+            return Optional.of(new CommandResult(0, "", ""));
+        } else if (!BackupRepository.matches(command) || !command.line().contains(" snapshots --json")) {
             return Optional.empty();
         }
         String exports = new String(command.input().orElseThrow(), StandardCharsets.UTF_8);
@@ -63,6 +68,26 @@ final class SimulatedRepositories {
             }
         }
         return listing.isEmpty() ? Optional.empty() : Optional.of(new CommandResult(0, listing.toString(), ""));
+    }
+
+    /**
+     * Adds the marker. A simulated timer does not stop at it, like that of an earlier release.
+     *
+     * @param words the script's name, the volume, the series, and the date and the time in one pair of quotes
+     */
+    private void endSeries(Command command, List<String> words) {
+        String exports = new String(command.input().orElseThrow(), StandardCharsets.UTF_8);
+        snapshots.add(new Stored(
+                nextId(),
+                exported(exports, "RESTIC_REPOSITORY"),
+                exported(exports, "SKEP_TOPOLOGY"),
+                Instant.parse((words.get(3) + "T" + words.get(4) + "Z").replace("'", "")),
+                List.of(SeriesEnd.tag(words.get(1)), "series:" + words.get(2)),
+                ""));
+    }
+
+    private String nextId() {
+        return "%08x".formatted(0x5a000001 + snapshots.size());
     }
 
     /** Returns the data in a snapshot. */

@@ -8,53 +8,70 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.provision.timer.BackupType;
 import io.skep.swarm.data.EraseOldCopy;
 import io.skep.swarm.data.OldCopy;
 import io.skep.swarm.data.RestoreOldCopy;
+import io.skep.swarm.data.StrandedCopies.OnHost;
+import io.skep.swarm.data.StrandedCopy;
 import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.manager.ObservedNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The old copies on all hosts. An old copy is the data that a host keeps, under a name such as {@code
  * db.old-20270105-031500}, after a volume was removed, moved or restored.
  *
- * <p>This class changes nothing. It returns the step that restores or erases a copy, or throws a {@link UserError}.
+ * <p>This class changes nothing. It returns the steps that restore or erase a copy, or throws a {@link UserError}.
  *
  * @param copies by volume, oldest first
+ * @param stranded those of the copies that still have their volume's name, because no apply has reached their host
  * @param unread the hosts that could not be asked, which may have further copies
  */
-public record OldCopies(List<OldCopy> copies, List<Address> unread) {
+public record OldCopies(List<OldCopy> copies, List<StrandedCopy> stranded, List<Address> unread) {
 
-    public static final OldCopies NONE = new OldCopies(List.of(), List.of());
+    public static final OldCopies NONE = new OldCopies(List.of(), List.of(), List.of());
 
-    /** A step, and the sentences that say what it does. */
-    public record Proposal(Step step, String preview) {}
+    /** Some steps, and the sentences that say what they do. */
+    public record Proposal(List<Step> steps, String preview) {
+
+        Proposal(Step step, String preview) {
+            this(List.of(step), preview);
+        }
+    }
 
     /** Asks every host that has an engine. */
     public static OldCopies read(ReadContext context) throws InterruptedException {
         List<Address> hosts = context.outputs(Kinds.ENGINE).keySet().stream()
                 .map(Address::host)
                 .toList();
-        List<OldCopies> parts = FanOut.map(hosts, host -> {
-            try {
-                return new OldCopies(OldCopy.listOn(context, host), List.of());
-            } catch (RemoteException _) {
-                return new OldCopies(List.of(), List.of(host));
-            }
-        });
+        List<OnHost> parts = FanOut.map(hosts, host -> OnHost.read(context, host, /* measure= */ true));
         return new OldCopies(
                 parts.stream()
-                        .flatMap(part -> part.copies.stream())
+                        .flatMap(OnHost::copies)
                         .sorted(Comparator.comparing(OldCopy::volume).thenComparing(OldCopy.BY_TIME))
                         .toList(),
-                parts.stream().flatMap(part -> part.unread.stream()).toList());
+                parts.stream().flatMap(part -> part.stranded().stream()).toList(),
+                parts.stream()
+                        .filter(part -> part.failure().isPresent())
+                        .map(OnHost::host)
+                        .toList());
+    }
+
+    /** Puts the steps that give a stranded copy its name in front, unless an apply has done that. */
+    private Proposal afterSettingAside(OldCopy copy, Proposal proposal) {
+        Stream<Step> first = stranded.stream()
+                .filter(each -> each.copy().equals(copy))
+                .flatMap(each -> each.steps(BackupType::timerRemoval).stream());
+        return new Proposal(Stream.concat(first, proposal.steps().stream()).toList(), proposal.preview());
     }
 
     /** Returns the copy of a name. Two hosts can each have one, and {@code hostName} then chooses. */
@@ -93,11 +110,11 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
     }
 
     /** Plans to give a copy's data to the volume that the user named, which may have been removed. */
-    public static Proposal restore(ReadContext context, State state, Topology topology, String name, OldCopy copy)
+    public Proposal restore(ReadContext context, State state, Topology topology, String name, OldCopy copy)
             throws InterruptedException {
         Optional<VolumeHealth> declared = VolumeLookup.find(context, state, topology, name);
         if (declared.isPresent() && state.resource(declared.get().address()).isPresent()) {
-            return restoreInPlace(context, state, topology, declared.get(), copy);
+            return afterSettingAside(copy, restoreInPlace(context, state, topology, declared.get(), copy));
         } else if (declared.isEmpty() && !name.equals(copy.volume())) {
             throw new UserError(
                     "There is no declared volume named " + name + ", and " + copy.name() + " is a copy of "
@@ -106,17 +123,24 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
         }
         String dockerName = declared.map(VolumeHealth::name).orElse(name);
         Address host = copy.host();
-        return new Proposal(
+        Proposal renaming = new Proposal(
                 new RestoreOldCopy(host, host, dockerName, host, copy.name(), false),
                 describe(context, copy) + " will become the volume " + dockerName + " there.\n"
                         + "That volume is not in the state. Afterwards, declare it with host = " + host
                         + " and apply.");
+        return afterSettingAside(copy, renaming);
     }
 
     private static Proposal restoreInPlace(
             ReadContext context, State state, Topology topology, VolumeHealth volume, OldCopy copy)
             throws InterruptedException {
         InPlaceRestore restore = InPlaceRestore.of(context, state, topology, volume);
+        if (copy.isStranded() && !isWorkingNode(context, copy.host())) {
+            throw new UserError(
+                    copy.name() + " cannot be brought back yet, because "
+                            + copy.host().label() + " is not in the swarm.",
+                    NextStep.skep("apply"));
+        }
         String pause = restore.host().equals(copy.host())
                 ? " will pause."
                 : " will pause twice, because the data then moves to "
@@ -127,10 +151,15 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
                         + restore.describe(pause, "The present data is kept as an old copy in turn."));
     }
 
+    private static boolean isWorkingNode(ReadContext context, Address host) {
+        return context.observed(host.node()) instanceof Observed.Present node
+                && ObservedNode.of(node.values()).isWorking();
+    }
+
     /** Plans to erase a copy. */
-    public static Proposal erase(ReadContext context, OldCopy copy) {
-        return new Proposal(
-                new EraseOldCopy(copy.host(), copy.name()), describe(context, copy) + " will be erased for good.");
+    public Proposal erase(ReadContext context, OldCopy copy) {
+        String preview = describe(context, copy) + " will be erased for good.";
+        return afterSettingAside(copy, new Proposal(new EraseOldCopy(copy.host(), copy.name()), preview));
     }
 
     private static String describe(ReadContext context, OldCopy copy) {
@@ -138,7 +167,7 @@ public record OldCopies(List<OldCopy> copies, List<Address> unread) {
                 .filter(time -> !time.isAfter(context.now()))
                 .map(time -> ", in use until " + Wording.age(Duration.between(time, context.now())) + " ago")
                 .orElse("");
-        return "The old copy " + copy.name() + " on " + copy.host().label() + " (" + Wording.bytes(copy.bytes()) + age
-                + ")";
+        return (copy.isStranded() ? "The stranded copy " : "The old copy ") + copy.name() + " on "
+                + copy.host().label() + " (" + Wording.bytes(copy.bytes()) + age + ")";
     }
 }

@@ -66,6 +66,13 @@ public interface OrderRule {
      */
     record SurveyScope(Function<String, SortedMap<Address, Entries>> desired, int parallelism) {}
 
+    /** The result of a {@link #survey} that has found work for a plan, which the refresh of one resource cannot see. */
+    interface DifferenceSurvey {
+
+        /** Returns the differences to add to those of a resource that exists. */
+        List<Difference> differences(Address address);
+    }
+
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
 

@@ -16,6 +16,7 @@ import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.OrderRule.DifferenceSurvey;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
@@ -83,9 +84,11 @@ final class ChangePlanner {
 
     private final SilentHosts silentHosts;
     private final Set<Address> deferred;
+    private final List<Record> surveys;
 
     /** Creates a planner that leaves the {@code deferred} resources as they are. */
-    ChangePlanner(PlanInputs inputs, Decisions decisions, Set<Address> deferred) {
+    ChangePlanner(PlanInputs inputs, Decisions decisions, Set<Address> deferred, List<Record> surveys) {
+        this.surveys = surveys;
         this.silentHosts = new SilentHosts(inputs);
         this.deferred = Set.copyOf(deferred);
         this.decisions = decisions;
@@ -295,6 +298,11 @@ final class ChangePlanner {
         recreatedDependencies(resource, Coupling.REPLACED)
                 .forEach(dependency -> differences.add(replacedDependency(dependency)));
         addInducedDifferences(differences, spec, resource);
+        for (Record survey : surveys) {
+            if (survey instanceof DifferenceSurvey found) {
+                differences.addAll(found.differences(address));
+            }
+        }
         if (!differences.isEmpty()) {
             differences.addAll(IgnoreChanges.overwritten(inputs, address, spec, values, deferredValues::unmask));
         }

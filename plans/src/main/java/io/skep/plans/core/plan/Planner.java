@@ -86,7 +86,7 @@ public final class Planner {
             Decisions pass) {
         PlanInputs inputs = inputs(topology, MovedResources.of(topology, state, types), observed, options);
         DependencyOrder order = DependencyOrder.of(inputs.desiredDependencies());
-        ChangePlanner changePlanner = new ChangePlanner(inputs, pass, Set.of());
+        ChangePlanner changePlanner = new ChangePlanner(inputs, pass, Set.of(), /* surveys= */ List.of());
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY && order.cycle().isEmpty()) {
             changePlanner.plan(order.order(), new UnresolvedBlocks(topology.evaluation(), inputs));
         }
@@ -134,7 +134,7 @@ public final class Planner {
                 .ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, initialInputs.desired())));
         UnresolvedBlocks unresolved = new UnresolvedBlocks(topology.evaluation(), initialInputs);
         Function<Set<Address>, ChangePlanner> planChanges = deferred -> {
-            ChangePlanner planner = new ChangePlanner(initialInputs, decisions.startFinalPass(), deferred);
+            ChangePlanner planner = new ChangePlanner(initialInputs, decisions.startFinalPass(), deferred, surveys);
             if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
                 planner.plan(dependencyOrder.order(), unresolved);
             }

@@ -203,7 +203,7 @@ public final class VolumeCommand extends CommandGroup {
                 OldCopies copies = OldCopies.read(context);
                 List<OldCopies.Proposal> erasures = names.stream()
                         .distinct()
-                        .map(name -> OldCopies.erase(context, copies.find(context, name, Optional.ofNullable(host))))
+                        .map(name -> copies.erase(context, copies.find(context, name, Optional.ofNullable(host))))
                         .toList();
                 List<String> arguments = new ArrayList<>(names);
                 Optional.ofNullable(host).ifPresent(given -> arguments.add("-host=" + given));
@@ -215,7 +215,10 @@ public final class VolumeCommand extends CommandGroup {
                     return ExitCode.REFUSED;
                 }
                 Optional<ExitCode> failure = runner.execute(
-                        erasures.stream().map(OldCopies.Proposal::step).toList(), NextStep.skep("volume", "list"));
+                        erasures.stream()
+                                .flatMap(erasure -> erasure.steps().stream())
+                                .toList(),
+                        NextStep.skep("volume", "list"));
                 if (failure.isEmpty()) {
                     runner.print("\nErased " + String.join(", ", names) + ".");
                 }

@@ -82,15 +82,16 @@ final class VolumeRestoreCommand extends VolumeCommand.OnBackups {
     private int bringBack(String copyName) throws Exception {
         return SwarmOperationRunner.run(options, (runner, topology, state) -> {
             ReadContext context = runner.refresh(state).context();
-            OldCopy found = OldCopies.read(context).find(context, copyName, Optional.ofNullable(host));
-            OldCopies.Proposal restore = OldCopies.restore(context, state, topology, name, found);
+            OldCopies copies = OldCopies.read(context);
+            OldCopy found = copies.find(context, copyName, Optional.ofNullable(host));
+            OldCopies.Proposal restore = copies.restore(context, state, topology, name, found);
 
             runner.print(restore.preview());
             if (!isApproved(runner, "Bring back this copy?", again("-copy=" + copyName))) {
                 return ExitCode.REFUSED;
             }
             // Once the copy has taken the volume's name, an apply finishes the work.
-            Optional<ExitCode> failure = runner.execute(List.of(restore.step()), NextStep.skep("volume", "list"));
+            Optional<ExitCode> failure = runner.execute(restore.steps(), NextStep.skep("volume", "list"));
             if (failure.isEmpty()) {
                 runner.print("\nBrought back " + copyName + " as volume " + name + ".");
             } else {

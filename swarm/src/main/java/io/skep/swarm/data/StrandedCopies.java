@@ -1,0 +1,177 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.manager.NodeEngine;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes a plan set aside each {@link StrandedCopy}. The search is a survey, because a volume may be refreshed before a
+ * host that is not in the state, such as one that returns under another name.
+ */
+public final class StrandedCopies implements OrderRule {
+
+    private record Found(List<StrandedCopy> copies) implements DifferenceSurvey {
+
+        @Override
+        public List<Difference> differences(Address address) {
+            return copies.stream()
+                    .filter(stranded -> stranded.address().equals(address))
+                    .map(StrandedCopy::copy)
+                    .map(copy -> new Difference(
+                            LocalVolumeSpec.STRANDED_COPY,
+                            Values.text(copy.volume() + " on " + copy.host().label()),
+                            Values.text(copy.name() + " on " + copy.host().label()),
+                            /* forcesReplacement= */ false))
+                    .toList();
+        }
+    }
+
+    /**
+     * The old copies on a host, and the stranded copies that it has not set aside yet.
+     *
+     * @param failure why the host could not be read
+     */
+    public record OnHost(Address host, List<OldCopy> old, List<StrandedCopy> stranded, Optional<String> failure) {
+
+        /** Reads the copies of all volumes. Measuring them takes a while if there are many files. */
+        public static OnHost read(ReadContext context, Address host, boolean measure) throws InterruptedException {
+            try {
+                VolumeCopy.Answer answer = VolumeCopy.on(context, host, "all").readInventory(context, measure);
+                List<StrandedCopy> stranded = StrandedCopy.in(context, host, answer);
+                return new OnHost(
+                        host,
+                        OldCopy.in(host, answer),
+                        measure ? measured(context, stranded) : stranded,
+                        Optional.empty());
+            } catch (RemoteException e) {
+                return new OnHost(host, List.of(), List.of(), Optional.of(ErrorText.of(e)));
+            }
+        }
+
+        /** Returns both kinds, under the names by which commands take them. */
+        public Stream<OldCopy> copies() {
+            return Stream.concat(old.stream(), stranded.stream().map(StrandedCopy::copy));
+        }
+
+        private static List<StrandedCopy> measured(ReadContext context, List<StrandedCopy> copies)
+                throws RemoteException, InterruptedException {
+            List<StrandedCopy> measured = new ArrayList<>();
+            for (StrandedCopy each : copies) {
+                OldCopy copy = each.copy();
+                long bytes = VolumeCopy.on(context, copy.host(), copy.volume())
+                        .measure(context)
+                        .size();
+                measured.add(new StrandedCopy(
+                        each.address(), new OldCopy(copy.name(), copy.host(), bytes, copy.cause()), each.hasTimer()));
+            }
+            return measured;
+        }
+    }
+
+    /** Returns the hosts whose engines run, or none unless a declared volume has had data. */
+    public static List<Address> hostsToSearch(ReadContext context) {
+        if (context.outputs(Kinds.VOLUME).values().stream()
+                .allMatch(outputs -> VolumeOutputs.of(outputs).generation() == 0)) {
+            return List.of();
+        }
+        return context.outputs(Kinds.ENGINE).keySet().stream()
+                .filter(engine -> context.observed(engine) instanceof Observed.Present present
+                        && NodeEngine.of(present.values()).running())
+                .map(Address::host)
+                .toList();
+    }
+
+    @Override
+    public Optional<Record> survey(ReadContext context, SurveyScope scope) throws InterruptedException {
+        List<StrandedCopy> copies = new ArrayList<>();
+        for (OnHost found : FanOut.map(
+                hostsToSearch(context),
+                scope.parallelism(),
+                host -> OnHost.read(context, host, /* measure= */ false))) {
+            found.failure()
+                    .ifPresent(failure -> context.progress(
+                            "warning: " + found.host().label() + " was not searched for stranded copies: " + failure));
+            copies.addAll(found.stranded());
+        }
+        return copies.isEmpty() ? Optional.empty() : Optional.of(new Found(copies));
+    }
+
+    /** Returns the copies of a volume that a plan sets aside: all but those whose machine it deletes. */
+    private static List<StrandedCopy> of(PlanContext context, Address volume) {
+        return context.survey(Found.class).stream()
+                .flatMap(found -> found.copies().stream())
+                .filter(stranded -> stranded.address().equals(volume))
+                .filter(stranded -> !DeclaredVolumeType.losesMachine(
+                        context, stranded.copy().host()))
+                .toList();
+    }
+
+    /** Returns the steps that precede the other steps of a volume's change. */
+    static List<Step> steps(PlanContext context, Address volume, StrandedCopy.TimerRemoval timers) {
+        List<Step> steps = new ArrayList<>();
+        for (StrandedCopy stranded : of(context, volume)) {
+            boolean timerIsManaged =
+                    isTimerInState(context, volume, stranded.copy().host());
+            steps.addAll(timerIsManaged ? List.of(stranded.setAside()) : stranded.steps(timers));
+        }
+        return steps;
+    }
+
+    /** Returns whether the timer on a host is that of the volume's {@code backup} resource, which has steps of its own. */
+    private static boolean isTimerInState(PlanContext context, Address volume, Address host) {
+        return context.observed(volume.as(Kinds.BACKUP)) instanceof Observed.Present backup
+                && Values.textOf(backup.values(), Kinds.HOST)
+                        .map(reference -> Address.parseReference(Kinds.HOST, reference))
+                        .equals(Optional.of(host));
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.NEEDS;
+    }
+
+    /** Sets a copy aside while its host's engine is certain to run: before a host leaves, and after it has joined. */
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        for (Address volume : context.addresses(Kinds.VOLUME)) {
+            for (Node step : graph.steps(volume)) {
+                if (step.step() instanceof StrandedCopy.SetAside setAside) {
+                    order(graph, context, step, setAside.target());
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private static void order(StepGraph graph, PlanContext context, Node setAside, Address host) {
+        for (Address resource : List.of(host, host.engine(), host.node())) {
+            List<Node> own = graph.steps(resource);
+            if (own.isEmpty()) {
+                continue;
+            } else if (VolumeRoutes.leaves(context, host)) {
+                graph.prefer(own.getFirst(), setAside);
+            } else if (!(context.change(resource) instanceof Change.Update)) {
+                graph.prefer(setAside, own.getLast());
+            }
+        }
+    }
+}
