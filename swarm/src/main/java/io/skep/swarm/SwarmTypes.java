@@ -7,6 +7,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.hook.OutageSteps;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.swarm.backup.AbandonedBackups;
 import io.skep.swarm.backup.LastBackupsFirst;
 import io.skep.swarm.backup.RetentionSurvey;
 import io.skep.swarm.bind.BindSourcesAroundServices;
@@ -166,6 +167,7 @@ public final class SwarmTypes {
                 new VolumesAroundHosts(),
                 new StrandedCopies(),
                 new RetentionSurvey(),
+                new AbandonedBackups(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new ManagerCountCheck(),

@@ -95,13 +95,42 @@ final class EarlierData {
         }
         VolumeSurvey survey = VolumeSurvey.of(context);
         List<Diagnostic> found = new ArrayList<>();
-        describeUnusedCopy(context, volume, spec).ifPresent(found::add);
+        describeSecondApply(context, volume, spec)
+                .or(() -> describeUnusedCopy(context, volume, spec))
+                .ifPresent(found::add);
         if (!survey.hasSnapshots(volume)) {
             List<SnapshotListing.Other> others = survey.possiblyRenamed(volume, spec.name(), declaredNames(context));
             describeOtherNames(spec.name(), others, survey.time())
                     .ifPresent(text -> found.add(VolumeWarnings.SNAPSHOTS_OF_OTHER_NAME.about(volume, text + ".")));
         }
         return found;
+    }
+
+    /**
+     * Says what becomes of a new volume with an old copy if its repository could not be read. That is so after a
+     * destroy, which uninstalls restic. {@link PlaceVolume} then refuses to create the volume over its snapshots.
+     */
+    private static Optional<Diagnostic> describeSecondApply(PlanContext context, Address volume, LocalVolumeSpec spec) {
+        if (context.spec(volume.as(Kinds.BACKUP)).isEmpty()
+                || VolumeSurvey.of(context).snapshots().containsKey(volume)) {
+            return Optional.empty();
+        }
+        return newestCopy(context, volume, spec).map(copy -> {
+            boolean mayReturn =
+                    copy.cause() == OldCopy.Cause.DESTROYED && copy.host().equals(spec.hostAddress());
+            return VolumeWarnings.SECOND_APPLY_NEEDED
+                    .about(
+                            volume,
+                            copy.host().label() + " has " + copy.name() + ", an old copy of " + context.describe(volume)
+                                    + ", but no host can read the volume's repository yet. If that has a snapshot, as it"
+                                    + " does after a destroy, this apply stops before the volume and its services. A"
+                                    + " second apply then "
+                                    + (mayReturn
+                                            ? "brings the copy back, unless the snapshot is newer."
+                                            : "restores the newest good snapshot.")
+                                    + " Without a snapshot, the volume is created empty and the copy stays.")
+                    .withHint("Run `skep apply` twice.");
+        });
     }
 
     /** Names an old copy that is later than what a new or lost volume starts with. */

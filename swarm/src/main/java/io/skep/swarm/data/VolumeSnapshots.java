@@ -30,7 +30,7 @@ public final class VolumeSnapshots {
                         Stream.of(Address.parseReference(Kinds.HOST, spec.host())),
                         NodeOutputs.storedManagers(context).stream().map(Address::host))
                 .distinct()
-                .filter(host -> context.observed(host) instanceof Observed.Present)
+                .filter(host -> context.observed(host) instanceof Observed.Present && !context.isSilent(host))
                 .limit(3)
                 .toList();
         List<String> failures = new ArrayList<>();

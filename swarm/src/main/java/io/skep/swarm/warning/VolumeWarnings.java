@@ -135,6 +135,33 @@ public final class VolumeWarnings {
             "To use one, list them with `skep volume snapshots` after the apply, and run `skep volume restore`"
                     + " with `-snapshot`.");
 
+    public static final WarningType SNAPSHOTS_LEFT_BEHIND = WarningType.hazard(
+            Risk.DATA,
+            "snapshots-left-behind",
+            "Snapshots stay in the former repository",
+            "The plan changes the `repository` of a volume's backups. The former repository has good snapshots of"
+                    + " the volume, and the new one has none or cannot be read. Apply initializes a repository that does"
+                    + " not exist, and a restore looks only there.",
+            "Check the repository for a typo. If it is right, run `skep volume backup` after the apply, or first"
+                    + " bring the snapshots along with `restic copy`.");
+
+    public static final WarningType BACKUPS_END = WarningType.hazard(
+            Risk.DATA,
+            "backups-end",
+            "Volume is no longer backed up",
+            "The plan removes the `backup` block of a volume that stays. Its snapshots remain in the repository,"
+                    + " but skep cannot restore them without the block, not even if the volume's host is lost.",
+            "Put the block back, unless the volume needs no backups any more.");
+
+    public static final WarningType SECOND_APPLY_NEEDED = WarningType.hazard(
+            Risk.DATA,
+            "volume-needs-second-apply",
+            "Volume gets its data in a second apply",
+            "A host has an old copy of a new volume with backups, as after a destroy, but no host can read the"
+                    + " repository yet. If the apply finds a snapshot there, it stops before the volume and its services,"
+                    + " and the next plan offers the data. Otherwise the volume starts empty.",
+            "Apply twice. To start with an empty volume instead, apply with `-replace` for the volume.");
+
     public static final WarningType NEW_VOLUME_RESTORED = WarningType.notice(
             "new-volume-restored",
             "Volume is restored from a backup",

@@ -270,6 +270,53 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
+    void another_repository_is_told_to_leave_the_snapshots_behind() throws IOException {
+        apply(BACKED_UP);
+        String mistyped = BACKED_UP.replace("s3.invalid/db", "s3.invalid/bd");
+        writeTopology(mistyped);
+        assertThat(run(0, "plan")).doesNotContain("former repository");
+        String snapshot = world.runBackupTimer("b", "db").orElseThrow();
+
+        for (String topology : List.of(mistyped, mistyped.replace("host = host.b", "host = host.a"))) {
+            writeTopology(topology);
+            String plan = run(0, "plan");
+            ExpectedWarnings.assertRaised(VolumeWarnings.SNAPSHOTS_LEFT_BEHIND, plan);
+            assertThat(plan).contains("keeps 1 good snapshot. The newest is snapshot " + snapshot);
+        }
+
+        apply(mistyped);
+        writeTopology(BACKED_UP);
+        assertThat(run(0, "plan")).doesNotContain("former repository");
+    }
+
+    @Test
+    void removing_only_the_backup_block_gets_a_warning() throws IOException {
+        apply(BACKED_UP);
+
+        writeTopology(PLAIN);
+        ExpectedWarnings.assertRaised(VolumeWarnings.BACKUPS_END, run(0, "plan"));
+        assertThat(run(0, "plan -destroy")).doesNotContain("ends the backups");
+        writeTopology(HOSTS);
+        assertThat(run(0, "plan")).doesNotContain("ends the backups");
+    }
+
+    @Test
+    void a_plan_that_cannot_read_the_repository_says_that_the_apply_stops_at_a_snapshot() throws IOException {
+        apply(BACKED_UP);
+        apply(HOSTS);
+        writeTopology(BACKED_UP.replace("host = host.b", "host = host.a"));
+
+        world.write("a", BackupType.SIMULATED_SNAPSHOTS, "restic: not found");
+        String plan = run(0, "plan -out=next.plan");
+        world.write("a", BackupType.SIMULATED_SNAPSHOTS, "[" + snapshot(1, "shop", "db") + "]");
+
+        ExpectedWarnings.assertRaised(VolumeWarnings.SECOND_APPLY_NEEDED, plan);
+        assertThat(plan).contains("this apply stops before the volume").doesNotContain("starts empty");
+        assertThat(run(6, "apply next.plan")).contains("was not created empty");
+        assertThat(run(0, "plan")).contains("This plan restores snapshot 00000001");
+    }
+
+    @Test
     void a_new_volume_does_not_start_in_silence_beside_snapshots_of_another_name() throws IOException {
         writeTopology(HOSTS);
         run(0, "apply -erase-volumes -auto-approve");
