@@ -7,6 +7,9 @@ public enum DiagnosticKind implements Diagnostic.Extra {
     /** A value is needed that is unknown. In an inspection, that may be only because nothing runs. */
     VALUE_UNKNOWN,
 
+    /** A variable of the root module has neither a value nor a default. */
+    VARIABLE_NOT_SET,
+
     /** The plan would store a secret in full, and the state is not encrypted. */
     ENCRYPTION_REQUIRED,
     /** The schema of a block's provider could not be loaded. */

@@ -19,9 +19,16 @@ import java.util.stream.Stream;
  * @param message what is wrong, without a final period. It does not name the subject if that is a host.
  * @param detail the cause or the figures; may be empty
  * @param nextSteps what to do, in order; never empty
+ * @param effects sentences about what else is broken as a result
  */
 public record Problem(
-        Severity severity, String check, Subject subject, String message, String detail, List<NextStep> nextSteps) {
+        Severity severity,
+        String check,
+        Subject subject,
+        String message,
+        String detail,
+        List<NextStep> nextSteps,
+        List<String> effects) {
 
     /** What a problem can be about. */
     public enum SubjectKind {
@@ -67,9 +74,16 @@ public record Problem(
 
     public Problem {
         nextSteps = List.copyOf(nextSteps);
+        effects = List.copyOf(effects);
         if (nextSteps.isEmpty()) {
             throw new IllegalArgumentException("a problem needs a next step: " + message);
         }
+    }
+
+    /** Creates a problem without effects. */
+    public Problem(
+            Severity severity, String check, Subject subject, String message, String detail, List<NextStep> nextSteps) {
+        this(severity, check, subject, message, detail, nextSteps, List.of());
     }
 
     public static Problem error(String check, Subject subject, String message, String detail, List<NextStep> steps) {
@@ -117,15 +131,19 @@ public record Problem(
     }
 
     public Problem withSubject(Subject other) {
-        return new Problem(severity, check, other, message, detail, nextSteps);
+        return new Problem(severity, check, other, message, detail, nextSteps, effects);
     }
 
     public Problem withMessage(String other) {
-        return new Problem(severity, check, subject, other, detail, nextSteps);
+        return new Problem(severity, check, subject, other, detail, nextSteps, effects);
     }
 
     public Problem withNextSteps(List<NextStep> other) {
-        return new Problem(severity, check, subject, message, detail, other);
+        return new Problem(severity, check, subject, message, detail, other, effects);
+    }
+
+    public Problem withEffects(List<String> other) {
+        return new Problem(severity, check, subject, message, detail, nextSteps, other);
     }
 
     public boolean isError() {

@@ -24,7 +24,6 @@ import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
-import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendStateStore;
@@ -215,12 +214,29 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
         LoadedTopology loaded = readCurrentTopology();
-
-        Optional<State> state = loaded.lacksProvider() ? store().load() : Optional.empty();
-        LoadedTopology usable = state.map(stored ->
-                        loaded.withState(stored, skep, options.variables().inputs(skep.directory())))
-                .orElse(loaded);
+        LoadedTopology usable = loaded.lacksProvider() ? fromState(loaded) : loaded;
         return run(usable, usable.problemsWithoutPlan(), action);
+    }
+
+    /**
+     * Like {@link #withTopologyOrState}, for a command that must work in an emergency. The state also stands in if
+     * variables are not set, unless skep needs them to reach the hosts.
+     */
+    public ExitCode withoutNeedingVariables(TopologyAction action) throws InterruptedException {
+        skep.shortenProviderTimeout();
+        LoadedTopology loaded = readCurrentTopology();
+        LoadedTopology usable = loaded.lacksProvider() || loaded.lacksOnlyValues() ? fromState(loaded) : loaded;
+        if (loaded.lacksOnlyValues()
+                && !store().load().map(usable::canReachHosts).orElse(false)) {
+            usable = loaded;
+        }
+        return run(usable, usable.problemsWithoutPlan(), action);
+    }
+
+    private LoadedTopology fromState(LoadedTopology loaded) {
+        return store().load()
+                .map(state -> loaded.withState(state, skep, options.variables().inputs(skep.directory())))
+                .orElse(loaded);
     }
 
     /** Like {@link #withTopology}, for a command that works with the topology but does not plan it. */

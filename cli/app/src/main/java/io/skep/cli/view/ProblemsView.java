@@ -39,13 +39,15 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
                 + (running.changing() ? " Drift is not checked until it ends." : "")));
         List<NextStep> previous = List.of();
         for (HostMessages.HostGroup<Problem> group :
-                HostMessages.forProblems(problems).group(problems, Problem::sentence)) {
+                HostMessages.forProblems(problems).group(problems, ProblemsView::groupingText)) {
             Problem problem = group.first();
             String steps = problem.nextSteps().size() > 1 && problem.nextSteps().equals(previous)
                     ? "Next steps: as above."
                     : NextStepFormat.block(problem.nextSteps(), invocation);
-            paragraphs.add((problem.isError() ? "Error: " : "Warning: ") + problem.sentence()
-                    + group.otherHostsAfter("\n  ") + "\n" + steps.indent(2).stripTrailing());
+            paragraphs.add(
+                    (problem.isError() ? "Error: " : "Warning: ") + problem.sentence() + group.otherHostsAfter("\n  ")
+                            + "\n" + String.join("\n", problem.effects()).indent(2)
+                            + steps.indent(2).stripTrailing());
             previous = problem.nextSteps();
         }
         if (problems.isEmpty() && operation.filter(RunningOperation::changing).isEmpty()) {
@@ -54,10 +56,17 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
         return String.join("\n\n", paragraphs);
     }
 
+    /** Problems with effects have next steps of their own, so they are never shown as one. */
+    private static String groupingText(Problem problem) {
+        return problem.effects().isEmpty() ? problem.sentence() : "";
+    }
+
     /** Returns one line for each problem, with its remedy. */
     List<String> lines() {
         return problems.stream()
-                .map(problem -> problem.sentence() + " " + remedy(problem) + ".")
+                .map(problem -> problem.sentence() + " "
+                        + problem.effects().stream().map(effect -> effect + " ").collect(Collectors.joining())
+                        + remedy(problem) + ".")
                 .toList();
     }
 
@@ -78,6 +87,7 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
                 .with("check", problem.check())
                 .with("host", problem.host())
                 .with("what", problem.description())
+                .with("effects", problem.effects())
                 .with("remedy", remedy(problem))
                 .with(
                         "subject",

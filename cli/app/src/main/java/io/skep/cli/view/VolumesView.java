@@ -100,7 +100,7 @@ public record VolumesView(Instant now) {
     private String describe(TimerHealth timer) {
         String last = timer.lastGood().map(time -> age(time) + " ago").orElse("none yet");
         if (timer.record().isEmpty()) {
-            return "unknown";
+            return timer.lastGood().isPresent() ? last : timer.hasNoGoodSnapshot() ? "none" : "unknown";
         } else if (timer.runningSince().isPresent()) {
             return last + " (one is running)";
         } else if (timer.failure().isPresent()) {
@@ -230,6 +230,9 @@ public record VolumesView(Instant now) {
                 .with("time_zone", timer.schedule().zone().getId())
                 .with("known", timer.record().isPresent())
                 .with("last_good", format(timer.lastGood()))
+                .with(
+                        "last_good_snapshot",
+                        timer.newestSnapshot().map(Snapshot::id).orElse(null))
                 .with("last_error", timer.failure().orElse(""))
                 .with("running_since", format(timer.runningSince()))
                 .with("missed_run", format(timer.missed()))

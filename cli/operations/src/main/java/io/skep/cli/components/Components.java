@@ -176,7 +176,8 @@ public record Components(
                 ProvisionTypes.withTimers(resources, ServiceType.names(resources), ServiceType.schedules(resources)));
     }
 
-    private static List<PortFilter> firewalls(SortedMap<Address, Resource> resources) {
+    /** Returns the kinds of firewall that can close a port of the hosts among these resources. */
+    public static List<PortFilter> firewalls(SortedMap<Address, Resource> resources) {
         return List.of(
                 new PortFilter(
                         "the firewall",

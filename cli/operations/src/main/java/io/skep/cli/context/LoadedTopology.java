@@ -8,6 +8,7 @@ import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.config.files.LocalEnvironment;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
@@ -17,9 +18,11 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.plan.StoredValues;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.DiagnosticKind;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.files.TerraformVariableFiles;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -194,9 +197,34 @@ public record LoadedTopology(
         return problems.stream().anyMatch(DiagnosticKind.PROVIDER_UNUSABLE::matches);
     }
 
+    /** Returns whether reading the topology failed only because variables or environment variables are not set. */
+    public boolean lacksOnlyValues() {
+        List<Diagnostic> errors = problems.stream().filter(Diagnostic::isError).toList();
+        return !errors.isEmpty() && errors.stream().allMatch(LoadedTopology::isUnsetValue);
+    }
+
+    private static boolean isUnsetValue(Diagnostic problem) {
+        return DiagnosticKind.VARIABLE_NOT_SET.matches(problem)
+                || problem.summary().equals(LocalEnvironment.NOT_SET);
+    }
+
+    /** Returns whether the sensitive settings of the state's hosts and providers, such as API tokens, are at hand. */
+    public boolean canReachHosts(State state) {
+        DeferredValues values = DeferredValues.ofState(resolver, state);
+        try {
+            state.resources().values().stream()
+                    .filter(stored ->
+                            stored.address().is(Kinds.HOST) || stored.address().is(Kinds.PROVIDER))
+                    .forEach(stored -> values.reveal(stored.spec()));
+            return true;
+        } catch (UserError _) {
+            return false;
+        }
+    }
+
     /**
      * Returns a copy whose topology is built from the state's resources and must not be planned. Errors about unusable
-     * providers become warnings, and all other diagnostics are dropped.
+     * providers and unset values become warnings, and all other diagnostics are dropped.
      */
     public LoadedTopology withState(State state, SkepCommand skep, List<VariableInput> inputs) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
@@ -217,14 +245,22 @@ public record LoadedTopology(
                 .forEach(file -> sources.put(file.name(), file.text()));
         return new LoadedTopology(
                 Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),
-                problems.stream()
-                        .filter(DiagnosticKind.PROVIDER_UNUSABLE::matches)
-                        .map(problem -> ProviderWarnings.PROVIDER_UNUSABLE
-                                .insteadOf(problem)
-                                .withHint("The state stands in for the topology. Run `skep validate` for details."))
-                        .toList(),
+                problems.stream().flatMap(LoadedTopology::asWarningBesideState).toList(),
                 resolver(skep, skep.context().components().get(), sources, Map.of(), inputs),
                 reader);
+    }
+
+    private static Stream<Diagnostic> asWarningBesideState(Diagnostic problem) {
+        if (DiagnosticKind.PROVIDER_UNUSABLE.matches(problem)) {
+            return Stream.of(ProviderWarnings.PROVIDER_UNUSABLE
+                    .insteadOf(problem)
+                    .withHint("The state stands in for the topology. Run `skep validate` for details."));
+        } else if (isUnsetValue(problem)) {
+            return Stream.of(TopologyWarnings.VARIABLE_NOT_SET
+                    .insteadOf(problem)
+                    .withHint("The state stands in for the topology, so what ignore_changes hides counts as drift."));
+        }
+        return Stream.empty();
     }
 
     /** Returns the sources, for showing the lines that diagnostics refer to. */

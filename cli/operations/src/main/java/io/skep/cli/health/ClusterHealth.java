@@ -52,7 +52,8 @@ public record ClusterHealth(
                 .ifPresent(cluster -> problems.addAll(cluster.unprotectedData()));
         problems.addAll(new StateProblems(inputs, remedies).find(drift));
         problems.sort(Comparator.comparing(problem -> !problem.isError()));
-        return new ClusterHealth(inputs, List.copyOf(problems), hosts, unmanaged, certificates, drift);
+        return new ClusterHealth(
+                inputs, OutageProblems.of(inputs, hosts).merge(problems), hosts, unmanaged, certificates, drift);
     }
 
     public boolean hasErrors() {

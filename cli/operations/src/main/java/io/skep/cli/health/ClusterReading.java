@@ -1,8 +1,13 @@
 package io.skep.cli.health;
 
+import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.health.outage.HostOutage;
+import io.skep.cli.health.outage.StoredVolume;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
@@ -10,6 +15,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.SourceFile;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.status.SwarmStatus;
@@ -31,6 +37,7 @@ import java.util.TreeMap;
  * @param swarmError why no manager responded
  * @param outageSteps the next steps to take if no manager responded
  * @param unprotectedData the problems of data that is less safe than a declared volume suggests
+ * @param outages what each silent host takes down with it; empty if no manager responded
  */
 public record ClusterReading(
         State state,
@@ -40,21 +47,39 @@ public record ClusterReading(
         Optional<String> swarmError,
         List<NextStep> outageSteps,
         List<VolumeHealth> volumes,
-        List<Problem> unprotectedData) {
+        List<Problem> unprotectedData,
+        List<HostOutage> outages) {
+
+    /** Reads without a topology, and so without the credentials of backups and without naming lines to edit. */
+    public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
+        return read(state, refresh, DeferredValues.ofState((_, _) -> Optional.empty(), state), List.of());
+    }
 
     /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
-    public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
+    public static ClusterReading read(State state, RefreshResult refresh, LoadedTopology topology, Redactor redactor)
+            throws InterruptedException {
+        DeferredValues values = new DeferredValues(topology.resolver(), refresh.context()::outputs, redactor::register);
+        return read(state, refresh, values, topology.files());
+    }
+
+    private static ClusterReading read(
+            State state, RefreshResult refresh, DeferredValues values, List<SourceFile> files)
+            throws InterruptedException {
         ReadContext context = refresh.context();
         List<Address> hosts = state.resources().keySet().stream()
                 .filter(address -> address.is(Kinds.HOST))
                 .toList();
         try (var probing = FanOut.start(() -> FanOut.map(hosts, host -> HostProbe.read(state, context, host)))) {
-            List<VolumeHealth> volumes = VolumeHealth.readAll(state, context);
+            List<VolumeHealth> volumes = VolumeHealth.readAll(state, context, values);
             Optional<SwarmStatus> swarm = Optional.empty();
             Optional<String> swarmError = Optional.empty();
             List<NextStep> outageSteps = List.of();
+            List<HostOutage> outages = List.of();
             try {
                 swarm = SwarmStatusReader.read(context, backupStops(state, volumes));
+                List<StoredVolume> stored =
+                        volumes.stream().map(volume -> volume.toStored(state)).toList();
+                outages = HostOutage.readAll(state, context, stored, files);
             } catch (RemoteException e) {
                 swarmError = Optional.of(String.valueOf(e.getMessage()));
                 outageSteps = e.nextSteps();
@@ -69,7 +94,8 @@ public record ClusterReading(
                     swarmError,
                     outageSteps,
                     volumes,
-                    UnprotectedData.read(state, context));
+                    UnprotectedData.read(state, context),
+                    outages);
         }
     }
 

@@ -1,8 +1,10 @@
 package io.skep.cli.health;
 
+import io.skep.cli.health.outage.NewestSnapshot;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
@@ -16,15 +18,36 @@ import java.util.Optional;
  *
  * @param record empty if the timer is missing or could not be read
  * @param missed the time of the run that is late
+ * @param repository what the repository holds; read only for backups that have no record
  */
-public record TimerHealth(Cron schedule, Optional<BackupRecord> record, Optional<Instant> missed) {
+public record TimerHealth(
+        Cron schedule, Optional<BackupRecord> record, Optional<Instant> missed, Optional<NewestSnapshot> repository) {
+
+    public TimerHealth(Cron schedule, Optional<BackupRecord> record, Optional<Instant> missed) {
+        this(schedule, record, missed, Optional.empty());
+    }
 
     static TimerHealth of(Cron schedule, Optional<BackupRecord> record, Instant now) {
         return new TimerHealth(schedule, record, record.flatMap(found -> found.missed(schedule, now)));
     }
 
     public Optional<Instant> lastGood() {
-        return record.flatMap(BackupRecord::lastGood);
+        return record.flatMap(BackupRecord::lastGood).or(() -> newestSnapshot().map(Snapshot::time));
+    }
+
+    /** Returns the snapshot that a restore would take, if the repository was read. */
+    public Optional<Snapshot> newestSnapshot() {
+        return repository.flatMap(newest ->
+                newest instanceof NewestSnapshot.Found found ? Optional.of(found.snapshot()) : Optional.empty());
+    }
+
+    /** Returns whether it is certain that the repository has nothing to restore. */
+    public boolean hasNoGoodSnapshot() {
+        return repository.filter(NewestSnapshot.NoneGood.class::isInstance).isPresent();
+    }
+
+    TimerHealth with(NewestSnapshot newest) {
+        return new TimerHealth(schedule, record, missed, Optional.of(newest));
     }
 
     public Optional<String> failure() {

@@ -1,8 +1,11 @@
 package io.skep.cli.health;
 
+import io.skep.cli.health.outage.NewestSnapshot;
+import io.skep.cli.health.outage.StoredVolume;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
@@ -11,6 +14,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
@@ -48,6 +52,31 @@ public record VolumeHealth(
                                 && HealthInputs.isCreated(state, stored.address()))
                         .toList(),
                 stored -> read(state, context, stored));
+    }
+
+    /** Also asks the repository for the last good backup of each volume whose host cannot tell. */
+    public static List<VolumeHealth> readAll(State state, ReadContext context, DeferredValues values)
+            throws InterruptedException {
+        return FanOut.map(readAll(state, context), volume -> volume.withRepository(state, context, values));
+    }
+
+    private VolumeHealth withRepository(State state, ReadContext context, DeferredValues values)
+            throws InterruptedException {
+        Optional<Entries> spec = backupSpec(state);
+        if (spec.isEmpty() || backups.isEmpty() || backups.get().record().isPresent()) {
+            return this;
+        }
+        TimerHealth completed = backups.get().with(NewestSnapshot.read(context, address, spec.get(), values));
+        return new VolumeHealth(address, name, host, status, Optional.of(completed), drills);
+    }
+
+    private Optional<Entries> backupSpec(State state) {
+        return state.resource(address.as(Kinds.BACKUP)).map(ResourceState::spec);
+    }
+
+    StoredVolume toStored(State state) {
+        return new StoredVolume(
+                address, name, host, backupSpec(state).map(BackupSpec::of), backups.flatMap(TimerHealth::repository));
     }
 
     private static VolumeHealth read(State state, ReadContext context, ResourceState stored)

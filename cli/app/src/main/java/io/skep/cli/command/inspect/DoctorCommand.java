@@ -43,7 +43,11 @@ public final class DoctorCommand extends TopologyCommand {
                 RunningOperation.read(session.backend().store());
         DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts, !noLatency);
         ClusterHealth health = ClusterHealth.judge(HealthInputs.of(
-                ClusterReading.read(run.hosts().state(), run.hosts().refresh()),
+                ClusterReading.read(
+                        run.hosts().state(),
+                        run.hosts().refresh(),
+                        loaded,
+                        session.skep().context().redactor()),
                 operation.or(() -> RunningOperation.read(session.backend().store())),
                 run.findings()));
         ProblemsView problems = ProblemsView.of(health, session.skep().invocation());

@@ -57,7 +57,7 @@ public final class StatusCommand extends TopologyCommand {
                     "-prometheus describes one workspace. Run the command for each, with SKEP_WORKSPACE=NAME.");
         }
         CommandSession.SessionAction action =
-                session -> session.withTopologyOrState((topology, loaded) -> showStatus(session, topology, loaded));
+                session -> session.withoutNeedingVariables((topology, loaded) -> showStatus(session, topology, loaded));
         return prometheus
                 ? options.runReportingToStandardError(action)
                 : workspaces.run(options, WorkspaceOptions.Use.EXISTING, false, action);
@@ -84,7 +84,8 @@ public final class StatusCommand extends TopologyCommand {
         EventListener progress = prometheus ? _ -> {} : session.reporter().display();
         RefreshResult refresh = new RefreshOperation(session.operationContext(loaded.resolver(), progress))
                 .run(state.get(), topology.directives());
-        ClusterReading cluster = ClusterReading.read(state.get(), refresh);
+        ClusterReading cluster = ClusterReading.read(
+                state.get(), refresh, loaded, skep().context().redactor());
         ClusterHealth health = ClusterHealth.judge(HealthInputs.of(
                 cluster,
                 operation.or(() -> RunningOperation.read(session.backend().store())),

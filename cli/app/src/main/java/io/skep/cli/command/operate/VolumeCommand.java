@@ -51,15 +51,20 @@ public final class VolumeCommand extends CommandGroup {
 
         @Override
         public Integer call() throws Exception {
-            return options.run(session -> session.withCurrentTopology((_, loaded) -> {
+            return options.run(session -> session.withoutNeedingVariables((_, loaded) -> {
                 List<VolumeUsage> volumes = List.of();
                 OldCopies old = OldCopies.NONE;
                 SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
                 Optional<State> state = session.store().load();
                 if (state.isPresent()) {
                     ReadContext context = runner.refresh(state.get()).context();
+                    DeferredValues values = new DeferredValues(
+                            loaded.resolver(),
+                            context::outputs,
+                            options.skep().context().redactor()::register);
                     volumes = FanOut.map(
-                            VolumeHealth.readAll(state.get(), context), volume -> VolumeUsage.measure(context, volume));
+                            VolumeHealth.readAll(state.get(), context, values),
+                            volume -> VolumeUsage.measure(context, volume));
                     old = OldCopies.read(context);
                 }
                 return print(

@@ -128,7 +128,7 @@ class BackupsTest extends FleetFixture {
         assertThat(run(0, "status")).contains("Volume db is unreachable");
         assertThat(run(0, "volume snapshots db")).contains("no snapshots");
         assertThat(run(0, "volume list"))
-                .contains("db b unreachable unknown unknown", "The copies on b could not be read");
+                .contains("db b unreachable unknown none", "The copies on b could not be read");
         assertThat(run(1, "volume restore db")).contains("cannot be reached");
 
         world.repair();

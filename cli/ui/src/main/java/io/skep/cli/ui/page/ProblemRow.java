@@ -89,7 +89,7 @@ record ProblemRow(
                 Tone.of(first.severity()),
                 first.check(),
                 first.host().isEmpty() ? first.message().replaceFirst("^the ", "The ") : hosts + ": " + first.message(),
-                first.detail(),
+                describe(group),
                 group.stream()
                         .flatMap(problem -> problem.nextSteps().stream())
                         .distinct()
@@ -97,6 +97,18 @@ record ProblemRow(
                         .toList(),
                 view(first),
                 group.stream().map(problem -> problem.subject().id()).toList());
+    }
+
+    /** Returns the detail of the first problem, and then the effects of all. */
+    private static String describe(List<Problem> group) {
+        String detail = group.getFirst().detail();
+        String effects = group.stream()
+                .flatMap(problem -> problem.effects().stream())
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return detail.isEmpty() || effects.isEmpty()
+                ? detail + effects
+                : detail.replaceFirst("\\.$", "") + ". " + effects;
     }
 
     private static String view(Problem problem) {

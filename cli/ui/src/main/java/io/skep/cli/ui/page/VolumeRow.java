@@ -51,7 +51,7 @@ record VolumeRow(
     record BackupCell(Optional<Instant> lastGood, String text, Tone tone) {
         static BackupCell of(TimerHealth timer) {
             String trouble = timer.record().isEmpty()
-                    ? "unknown"
+                    ? (timer.newestSnapshot().isPresent() ? "not running" : "unknown")
                     : timer.failure().isPresent() ? "failed" : timer.missed().isPresent() ? "late" : "";
             Optional<Instant> last = timer.lastGood();
             if (timer.runningSince().isPresent()) {

@@ -11,6 +11,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.refresh.RefreshOperation;
+import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateStore;
@@ -128,15 +129,7 @@ public final class FleetWatcher implements AutoCloseable {
             return;
         }
         Object trigger = trigger(stored, readings);
-        hosts.poll(
-                () -> ClusterReading.read(
-                        stored.state(),
-                        new RefreshOperation(operationContext(stored))
-                                .run(
-                                        stored.state(),
-                                        stored.loaded().topology().orElseThrow().directives())),
-                trigger,
-                intervals.live());
+        hosts.poll(() -> readHosts(stored), trigger, intervals.live());
         readings.hosts()
                 .value()
                 .ifPresent(cluster -> volumes.poll(
@@ -192,6 +185,13 @@ public final class FleetWatcher implements AutoCloseable {
 
     private ReadContext readContext(StateReading stored) {
         return HostAccess.of(operationContext(stored), stored.state()).readContext();
+    }
+
+    private ClusterReading readHosts(StateReading stored) throws InterruptedException {
+        OperationContext context = operationContext(stored);
+        RefreshResult refresh = new RefreshOperation(context)
+                .run(stored.state(), stored.loaded().topology().orElseThrow().directives());
+        return ClusterReading.read(stored.state(), refresh, stored.loaded(), context.redactor());
     }
 
     private OperationContext operationContext(StateReading stored) {

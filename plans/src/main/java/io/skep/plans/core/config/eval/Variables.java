@@ -11,6 +11,7 @@ import io.skep.plans.core.config.types.TypeConstraint;
 import io.skep.plans.core.config.types.TypeConstraintParser;
 import io.skep.plans.core.config.types.TypeConversion;
 import io.skep.plans.core.model.Condition;
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.data.BareNumbers;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -296,12 +297,13 @@ public final class Variables {
                         caller.title() + " requires a value for the variable \"" + name + "\". Add " + name
                                 + " = ... to the block.",
                         caller.header()))
-                .orElseGet(() -> failure(
-                        "No value for variable",
-                        "The variable \"" + name + "\" is not set and has no default. Set it with -var " + name
-                                + "=..., with SKEP_VAR_" + name
-                                + " or in skep.skepvars. To read another file, pass -var-file=FILE.",
-                        block.header()));
+                .orElseGet(() -> new EvaluationFailure(List.of(Diagnostic.error(
+                                "No value for variable",
+                                "The variable \"" + name + "\" is not set and has no default. Set it with -var " + name
+                                        + "=..., with SKEP_VAR_" + name
+                                        + " or in skep.skepvars. To read another file, pass -var-file=FILE.",
+                                block.header())
+                        .with(DiagnosticKind.VARIABLE_NOT_SET))));
     }
 
     /**

@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
  */
 public final class LocalEnvironment implements Outside {
 
+    /** The summary of the error for an environment variable that is not set. */
+    public static final String NOT_SET = "Environment variable not set";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_STDERR_LENGTH = 300;
 
@@ -39,7 +42,7 @@ public final class LocalEnvironment implements Outside {
         String value = environment.get(name);
         if (value == null) {
             throw OperandException.of(
-                    "Environment variable not set",
+                    NOT_SET,
                     "The environment variable \"" + name
                             + "\" is not set. skep does not store its value, so it must be set for both plan and apply."
                             + (isInEnvFile(name)

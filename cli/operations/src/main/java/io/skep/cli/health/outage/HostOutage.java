@@ -1,0 +1,65 @@
+package io.skep.cli.health.outage;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.SourceFile;
+import io.skep.swarm.document.SwarmService;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one silent host takes down with it, and the way to go on without it.
+ *
+ * @param effects sentences about the sites, services and volumes that need the host
+ * @param services the names of the services that no other node can run
+ * @param volumes the names of the declared volumes on the host
+ */
+public record HostOutage(
+        Address host, List<String> effects, List<NextStep> wayOut, List<String> services, List<String> volumes) {
+
+    /**
+     * Returns the outage of each silent host. Reads the swarm only if there is such a host.
+     *
+     * @param files the topology's files, in which the edits are to be made
+     * @throws RemoteException if no manager responds. The swarm must then be brought back first.
+     */
+    public static List<HostOutage> readAll(
+            State state, ReadContext context, List<StoredVolume> volumes, List<SourceFile> files)
+            throws RemoteException, InterruptedException {
+        List<Address> silent = state.resources().keySet().stream()
+                .filter(address -> address.is(Kinds.HOST) && context.isSilent(address))
+                .toList();
+        Optional<SwarmLayout> swarm = silent.isEmpty() ? Optional.empty() : SwarmLayout.read(context);
+        if (swarm.isEmpty()) {
+            return List.of();
+        }
+        SwarmLayout layout = swarm.get();
+        List<Site> sites = Site.listIn(state);
+        TopologyEdits topology = new TopologyEdits(files);
+        return silent.stream()
+                .map(host -> new Dependents(host, layout, volumesOn(host, volumes), layout.confinedTo(host), sites))
+                // A host outside the swarm, such as a load balancer, serves purposes that skep does not know.
+                .filter(dependents -> !dependents.isEmpty()
+                        || state.resource(dependents.host().node()).isPresent())
+                .map(dependents -> of(state, context, topology, dependents))
+                .toList();
+    }
+
+    private static List<StoredVolume> volumesOn(Address host, List<StoredVolume> volumes) {
+        return volumes.stream().filter(volume -> volume.host().equals(host)).toList();
+    }
+
+    private static HostOutage of(State state, ReadContext context, TopologyEdits topology, Dependents dependents) {
+        Relocation relocation = new Relocation(context, state, topology, dependents);
+        return new HostOutage(
+                dependents.host(),
+                dependents.describe(context.now()),
+                new WayOut(context, topology, relocation, dependents).steps(),
+                dependents.services().stream().map(SwarmService::name).toList(),
+                dependents.volumes().stream().map(StoredVolume::name).toList());
+    }
+}

@@ -1,0 +1,5 @@
+/** What {@code skep status} says of a host that does not answer. */
+@NullMarked
+package io.skep.cli.scenarios.status;
+
+import org.jspecify.annotations.NullMarked;
