@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
@@ -445,7 +446,9 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     @Override
     public String describeNeed(Change change, Address host) {
         return OnHosts.super.describeNeed(change, host)
-                + (change instanceof Change.Create ? "" : ". If that host is lost for good, add -lost=" + host.label());
+                + (change instanceof Change.Create
+                        ? ""
+                        : ". If that host is lost for good, add " + PlanOptions.lostOption(host));
     }
 
     /** A volume's services and its backup need it where the topology has it. */

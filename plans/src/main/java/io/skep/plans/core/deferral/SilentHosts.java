@@ -3,6 +3,7 @@ package io.skep.plans.core.deferral;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -99,12 +100,11 @@ public final class SilentHosts {
 
     /** Returns the hazard of a silent host that stays in the topology. */
     public Diagnostic hazard(Address host) {
-        String name = host.label();
-        String hint = inputs.options().lostHosts().contains(host)
-                ? "Remove or replace " + host + " in the topology, or run `skep apply` when it answers again."
-                : "When " + name
-                        + " answers again, run `skep apply`. If it is lost for good, `skep status` shows how to"
-                        + " go on with -lost=" + name + ".";
+        String hint = "When " + host.label() + " answers again, run `skep apply`.";
+        if (!inputs.options().lostHosts().contains(host)) {
+            hint += " If it is lost for good, `skep status` shows how to go on with " + PlanOptions.lostOption(host)
+                    + ".";
+        }
         return PlanWarnings.HOST_SILENT
                 .about(
                         host,

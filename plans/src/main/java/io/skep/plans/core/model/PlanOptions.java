@@ -1,6 +1,7 @@
 package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import java.util.List;
 
@@ -86,6 +87,11 @@ public record PlanOptions(
     public PlanOptions erasingVolumes() {
         return new PlanOptions(
                 targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true, lostHosts);
+    }
+
+    /** Returns the option that gives up a host, quoted for a shell. */
+    public static String lostOption(Address host) {
+        return Command.quote("-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host));
     }
 
     /** Returns a copy without {@code -refresh=false}. */

@@ -53,7 +53,8 @@ public final class RefreshOperation {
      */
     public boolean findsSilentHost(State state) throws InterruptedException {
         List<Address> hosts = state.resources().keySet().stream()
-                .filter(address -> address.is(Kinds.HOST) && SilenceWatch.hasAnsweredBefore(state, address))
+                .filter(address ->
+                        address.is(Kinds.HOST) && SilenceWatch.hasAnsweredBefore(context.types(), state, address))
                 .toList();
         ReadContext assumed = HostAccess.of(context, state).readContext();
         boolean allAnswer = FanOut.map(hosts, context.parallelism(), host -> answers(assumed, host)).stream()

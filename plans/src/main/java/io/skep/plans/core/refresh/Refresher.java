@@ -161,7 +161,7 @@ public final class Refresher {
             this.readStored = readStored;
             this.pinSpecs = pinSpecs;
             this.view = new RefreshView(
-                    context.withHosts(new SilenceWatch(context.hosts(), state, observed)),
+                    context.withHosts(new SilenceWatch(context.hosts(), context.types(), state, observed)),
                     ownership,
                     outputs,
                     observed,

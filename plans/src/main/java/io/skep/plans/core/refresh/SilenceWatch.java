@@ -1,8 +1,10 @@
 package io.skep.plans.core.refresh;
 
 import io.skep.plans.apply.Hosts;
+import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.Connection;
@@ -11,7 +13,6 @@ import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
@@ -22,7 +23,7 @@ import java.util.Optional;
  * The connections of one refresh. When a host does not answer, this notes its {@link Silence} among the observations, and
  * the refresh does not try that host again. Thread-safe if the map is.
  */
-record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) implements Hosts {
+record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, Observed> observed) implements Hosts {
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
@@ -39,7 +40,7 @@ record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) i
         try {
             return hosts.connectReadOnly(host, outputs, witness);
         } catch (RemoteException failure) {
-            if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(state, host)) {
+            if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(types, state, host)) {
                 noteSilence(host, FailureMessage.of(failure));
             }
             throw failure;
@@ -53,19 +54,16 @@ record SilenceWatch(Hosts hosts, State state, Map<Address, Observed> observed) i
     }
 
     /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */
-    static boolean hasAnsweredBefore(State state, Address host) {
+    static boolean hasAnsweredBefore(ResourceTypes types, State state, Address host) {
         return state.resource(host).filter(SilenceWatch::wasCompleted).isPresent()
                 && state.resources().values().stream()
-                        .anyMatch(stored -> isPartOf(host, stored) && wasCompleted(stored));
+                        .anyMatch(stored -> isOn(types, host, stored) && wasCompleted(stored));
     }
 
-    private static boolean isPartOf(Address host, ResourceState stored) {
+    private static boolean isOn(ResourceTypes types, Address host, ResourceState stored) {
         Address address = stored.address();
         return stored.dependencies().contains(host)
-                && !Kinds.isFromProvider(address.kind())
-                && address.name().equals(host.name())
-                && address.module().equals(host.module())
-                && (host.key().isEmpty() || address.key().equals(host.key()));
+                && OnHosts.hostsOf(types.of(address), address, stored.spec()).contains(host);
     }
 
     private static boolean wasCompleted(ResourceState stored) {

@@ -63,8 +63,8 @@ public final class PlanConclusion {
         }
         return omissions.unselected().isEmpty()
                 ? NO_CHANGES
-                : "No changes to the selected resources, and "
-                        + Wording.count(omissions.unselected().size(), "change") + " left out.";
+                : "No changes. -target or -exclude leaves out "
+                        + Wording.count(omissions.unselected().size(), "other change") + ".";
     }
 
     private static String movingTags(Plan plan, TextWidth width) {

@@ -60,9 +60,9 @@ class ModuleAddressesTest extends FakeFleetFixture {
 
         assertThat(cli.run("plan", "-target=module.x").out())
                 .contains("4 to add")
-                .doesNotContain("module.xy");
-        assertThat(cli.run("plan", "-target=module.x[1]").out()).contains("2 to add", "module.x[1].thing.b");
-        assertThat(cli.run("plan", "-exclude=module.x").out()).contains("2 to add", "module.xy.thing.b");
+                .doesNotContain("# module.xy");
+        assertThat(cli.run("plan", "-target=module.x[1]").out()).contains("2 to add", "# module.x[1].thing.b");
+        assertThat(cli.run("plan", "-exclude=module.x").out()).contains("2 to add", "# module.xy.thing.b");
         assertThat(cli.run("plan", "-target=module.z").err()).contains("Invalid -target address");
         assertThat(cli.run("plan", "-target=module").err()).contains("Invalid -target address");
         assertThat(cli.run("plan", "-replace=module.x").err()).contains("Cannot replace a module");

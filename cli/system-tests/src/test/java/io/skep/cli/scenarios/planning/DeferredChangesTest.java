@@ -218,6 +218,18 @@ class DeferredChangesTest extends SilentHostFixture {
     }
 
     @Test
+    void a_host_that_has_only_settings_blocks_nothing_else() throws IOException {
+        declare("host \"nas\" {\n driver \"simulated\" {}\n}\n"
+                + file("motd", "old").replace("path", "hosts = [host.nas]\n path"));
+        apply(0);
+        world.takeDown("nas");
+        edit("web:1", "web:2");
+        edit("\"old\"", "\"new\"");
+
+        assertThat(apply(6)).contains("1 changed, 0 destroyed, 1 deferred");
+    }
+
+    @Test
     void a_destroy_defers_nothing() throws IOException {
         declare(file("motd", "hello"));
         applyAndSilence();

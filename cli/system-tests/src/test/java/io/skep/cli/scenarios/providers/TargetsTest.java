@@ -137,13 +137,13 @@ class TargetsTest {
         project.write("compose.yaml", "services: { web: { image: 'web:2' } }");
         assertThat(project.run(0, "plan", "-target=stack.shop"))
                 .contains("service.shop_web will be updated", "service.shop_db will be destroyed")
-                .doesNotContain("service.shop-test");
+                .doesNotContain("# service.shop-test");
         project.write("named/main.hcl", "stack \"s\" {\nname = \"legacy\"\ncompose = \"compose.yaml\"\n}")
                 .write(stacks + "module \"named\" { source = \"./named\" }");
         assertThat(project.run(0, "plan", "-target=module.named")).contains("service.legacy_web");
         assertThat(project.run(0, "plan", "-exclude=stack.shop"))
-                .contains("service.shop-test_web")
-                .doesNotContain("service.shop_");
+                .contains("# service.shop-test_web", "~ service.shop_web")
+                .doesNotContain("# service.shop_");
     }
 
     @Test

@@ -285,7 +285,7 @@ class StacksTest extends CommandFixture {
 
         assertThat(plan.out())
                 .contains("service.shop_cache will be created", "network.shop_back will be created")
-                .doesNotContain("shop_web");
+                .doesNotContain("# service.shop_web");
     }
 
     @Test
