@@ -52,6 +52,11 @@ public final class RejectionTracker {
         }
 
         @Override
+        public Map<Address, String> skips(StepGraph graph, PlanContext context) {
+            return rule.skips(graph, context);
+        }
+
+        @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             List<Diagnostic> diagnostics = rule.apply(graph, context);
             rejected |= diagnostics.stream().anyMatch(Diagnostic::isError);

@@ -11,6 +11,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -63,6 +65,23 @@ public final class FirewallsAroundMembership implements OrderRule {
                     stepsOf(graph, Kinds.SWARM, swarm -> context.change(swarm) instanceof Change.Create));
         }
         return List.of();
+    }
+
+    /** An admission or a revocation skips the firewall of a silent host, whose next refresh finds its members outdated. */
+    @Override
+    public Map<Address, String> skips(StepGraph graph, PlanContext context) {
+        boolean membersChange = concat(steps(graph, AdmitMember.class), steps(graph, RevokeMember.class)).stream()
+                .anyMatch(node -> !(context.change(node.step().address()) instanceof Change.Update));
+        Map<Address, String> skipped = new TreeMap<>();
+        for (Address host : context.awaitedHosts()) {
+            Address firewall = host.as(FirewallType.KIND);
+            if (membersChange
+                    && !context.isLost(host)
+                    && FirewallSpec.of(context.storedOutputs(firewall)).member()) {
+                skipped.put(firewall, "the swarm's members change, and " + host.label() + " does not answer");
+            }
+        }
+        return skipped;
     }
 
     /**

@@ -86,6 +86,14 @@ public interface OrderRule {
     }
 
     /**
+     * Returns the resources on silent hosts that the steps of other resources would update in passing, and now skip, each
+     * with the reason. The plan lists them as deferred. Called once nothing more is deferred.
+     */
+    default Map<Address, String> skips(StepGraph graph, PlanContext context) {
+        return Map.of();
+    }
+
+    /**
      * Called instead of {@link #apply} if planning failed before there were steps. Returns errors that explain the
      * likely cause, such as a missing SSH key behind an unreachable host.
      */

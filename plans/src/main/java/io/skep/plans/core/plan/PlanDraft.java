@@ -13,8 +13,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +42,7 @@ final class PlanDraft {
 
     private final SortedMap<Address, Deferral> deferrals = new TreeMap<>();
     private final SortedMap<Address, Change> deferredChanges = new TreeMap<>();
+    private final List<Deferral> skippedUpdates = new ArrayList<>();
     private ChangePlanner planner;
     private PlanInputs inputs;
     private SortedSet<Address> selected;
@@ -113,7 +114,19 @@ final class PlanDraft {
                 }
             });
         }
+        if (found.isEmpty()) {
+            noteSkippedUpdates(graph, context);
+        }
         return found;
+    }
+
+    private void noteSkippedUpdates(DefaultStepGraph graph, DefaultPlanContext context) {
+        for (OrderRule rule : surroundings.rules()) {
+            rule.skips(graph, context).forEach((address, reason) -> {
+                Change update = new Change.Update(address, Entries.NONE, Entries.NONE, List.of());
+                skippedUpdates.add(Deferral.of(update, reason));
+            });
+        }
     }
 
     private boolean hasErrors() {
@@ -184,13 +197,14 @@ final class PlanDraft {
         boolean comparesCluster =
                 options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.REFRESH_ONLY;
         SortedMap<Address, Change> changes = changes();
+        SortedMap<Address, Deferral> deferred = new TreeMap<>(deferrals);
+        Stream.concat(consequences(), skippedUpdates.stream())
+                .forEach(deferral -> deferred.putIfAbsent(deferral.address(), deferral));
         return new Omissions(
                 comparesCluster
                         ? silentHosts.remaining(host -> changes.getOrDefault(host, new Change.NoOp(host)))
                         : List.of(),
-                Stream.concat(deferrals.values().stream(), consequences())
-                        .sorted(Comparator.comparing(Deferral::address))
-                        .toList(),
+                List.copyOf(deferred.values()),
                 unselected());
     }
 

@@ -70,7 +70,7 @@ class DeferredChangesTest extends SilentHostFixture {
         applyAndSilence();
         write("d.hcl", manager("d").replace("manager", "worker").replace("# more", "firewall {}"));
 
-        assertThat(skep.run("apply", "-auto-approve").out()).contains("Join d");
+        assertThat(apply(6)).contains("Join d", "~ firewall.c: the swarm's members change, and c does not answer.");
 
         assertThat(world.engine("d").member().state()).isEqualTo("active");
         assertCatchesUp();
