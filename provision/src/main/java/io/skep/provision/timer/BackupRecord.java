@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -174,9 +176,21 @@ public record BackupRecord(
                 return Optional.of(new CommandResult(0, "a simulated host reaches no repository\n", ""));
             }
         }
-        return Optional.of(new CommandResult(0, "", ""))
-                .filter(_ -> command.line()
-                        .startsWith(
-                                seedCommand(volume, List.of(), Optional.empty()).line()));
+        return simulateSeed(command, volume, files);
+    }
+
+    private static Optional<CommandResult> simulateSeed(
+            Command command, String volume, SortedMap<String, String> files) {
+        String start = seedCommand(volume, List.of(), Optional.empty()).line();
+        if (!command.line().startsWith(start)) {
+            return Optional.empty();
+        }
+        String series = files.getOrDefault("/var/lib/docker/volumes/" + volume + "/skep-series", "");
+        Matcher newest = Pattern.compile(" '?" + series + "=(\\d+)")
+                .matcher(command.line().substring(start.length()));
+        if (newest.find()) {
+            files.put(TimerCommands.stateOf(BackupScript.timerOf(volume)) + "/good", newest.group(1));
+        }
+        return Optional.of(new CommandResult(0, "", ""));
     }
 }

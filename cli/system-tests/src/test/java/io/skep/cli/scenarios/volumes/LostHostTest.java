@@ -71,6 +71,7 @@ class LostHostTest extends FleetFixture {
                 .contains("volume db was restored on charlie")
                 .doesNotContain("moved from", "has been deleted", "list its node as ready");
         assertRestoredOn("charlie", "saved");
+        assertThat(unwrappedOutput(0, "volume", "list")).contains("5 hours ago");
         assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("volume.db", "backup.db");
         assertThat(world.runBackupTimer("charlie", "db")).isPresent();
     }
