@@ -79,13 +79,21 @@ public final class SilentHosts {
      * @param spec the desired spec, as far as it is resolved
      */
     public Optional<Observed.Present> recorded(Address address, Entries spec) {
-        if (!canBeWorkedAround() || !(isOnSilentHost(address, spec) || isPoweredOff(address))) {
+        if (!(canBeWorkedAround() || isVolumeOnLostHost(address))
+                || !(isOnSilentHost(address, spec) || isPoweredOff(address))) {
             return Optional.empty();
         }
         return inputs.stored(address)
                 .map(stored -> new Observed.Present(
                         inputs.maskedStoredSpec(address).with(ResourceState.DECLARED_BY, Value.NOTHING),
                         stored.outputs()));
+    }
+
+    /** Such a volume is restored even if its host was the only manager, whose successor starts a new swarm. */
+    private boolean isVolumeOnLostHost(Address address) {
+        return address.is(Kinds.VOLUME)
+                && OnHosts.hostsOf(inputs.types().of(address), address, inputs.storedSpec(address)).stream()
+                        .anyMatch(inputs.options().lostHosts()::contains);
     }
 
     private boolean isOnSilentHost(Address address, Entries spec) {

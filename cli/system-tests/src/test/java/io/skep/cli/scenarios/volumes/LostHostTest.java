@@ -143,6 +143,19 @@ class LostHostTest extends FleetFixture {
     }
 
     @Test
+    void the_only_server_is_replaced_with_one_apply() throws IOException {
+        edit(HOST.formatted("alpha"), "");
+        edit(HOST.formatted("charlie"), "");
+        succeed("apply", "-auto-approve");
+        world.takeDown("bravo");
+
+        succeed("apply", "-auto-approve", "-lost=bravo", "-replace=host.bravo");
+
+        assertThat(world.file("bravo", DATA)).contains("saved");
+        assertNoChanges();
+    }
+
+    @Test
     void a_machine_that_was_powered_off_is_not_started() throws IOException {
         succeed("drain", "bravo", "-force", "-auto-approve");
         succeed("stop", "bravo", "-auto-approve");
