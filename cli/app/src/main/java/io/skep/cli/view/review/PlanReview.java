@@ -2,8 +2,8 @@ package io.skep.cli.view.review;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.view.cost.CostView;
 import io.skep.cli.view.message.HostMessages;
-import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.HookRunsView;
 import io.skep.cli.view.plan.ImpactView;
 import io.skep.cli.view.plan.OmissionsView;

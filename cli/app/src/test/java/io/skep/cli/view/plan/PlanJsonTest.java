@@ -40,6 +40,7 @@ class PlanJsonTest {
                         "after_unknown":{"ip":true},"before_sensitive":false,"after_sensitive":{"password":true}}}],\
                         "output_changes":{"ip":{"actions":["create"],"before":null,"after":null,"after_unknown":true,\
                         "before_sensitive":false,"after_sensitive":false}},\
+                        "silent_hosts":[],"deferred_changes":[],"unselected_changes":[],\
                         "impact":{"drains":[],"undrained_restarts":[],"restart_causes":{},"hosts":[],"services":[],"services_complete":true,"unplaceable":[],"left_behind":[],"volumes":[],"quorum":null,"losses":[]},\
                         "warnings":[],"accepted_warnings":[],"applyable":true,"complete":true,"errored":false}""");
     }

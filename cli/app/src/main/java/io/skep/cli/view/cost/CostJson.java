@@ -1,4 +1,4 @@
-package io.skep.cli.view.plan;
+package io.skep.cli.view.cost;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.drivers.price.FleetCost;
