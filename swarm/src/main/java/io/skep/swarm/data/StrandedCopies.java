@@ -167,7 +167,8 @@ public final class StrandedCopies implements OrderRule {
             List<Node> own = graph.steps(resource);
             if (own.isEmpty()) {
                 continue;
-            } else if (VolumeRoutes.leaves(context, host)) {
+            }
+            if (VolumeRoutes.leaves(context, host)) {
                 graph.prefer(own.getFirst(), setAside);
             } else if (!(context.change(resource) instanceof Change.Update)) {
                 graph.prefer(setAside, own.getLast());

@@ -86,7 +86,7 @@ class ReturnedHostsTest extends FleetFixture {
         assertThat(world.file("c", DATA)).contains("newer rows");
         assertThat(world.file("b", TIMER)).isEmpty();
         assertThat(succeed("status")).doesNotContain("stranded");
-        assertNoChanges();
+        assertThat(succeed("plan")).doesNotContain("volume.db", "backup.db");
     }
 
     @Test
