@@ -67,6 +67,11 @@ public final class SimulatedComputer {
         return engine.isRunning();
     }
 
+    /** Returns the version of the running engine, or an empty string. */
+    public synchronized String engineVersion() {
+        return engine.version();
+    }
+
     /** Returns the labels in the engine's configuration file. */
     public synchronized Map<String, String> engineLabels() {
         return engine.labels();

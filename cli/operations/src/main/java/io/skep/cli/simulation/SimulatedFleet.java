@@ -158,6 +158,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return host(machine(name)).computer().isEngineRunning();
     }
 
+    /** Returns the version of a host's engine, or an empty string if none is running. */
+    public String engineVersion(String name) {
+        return host(machine(name)).computer().engineVersion();
+    }
+
     /** Returns every swarm that was ever created, so that a test can inspect it or change it outside of skep. */
     public Collection<FakeSwarm> swarms() {
         return swarms.all().values();
@@ -166,6 +171,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /** Returns the contents of a file on a host as text. */
     public Optional<String> file(String name, String path) {
         return host(machine(name)).computer().readFile(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /** Returns the paths of a host's files that start with a prefix. */
+    public List<String> paths(String name, String prefix) {
+        return host(machine(name)).computer().pathsStartingWith(prefix);
     }
 
     /** Writes a file on a host, to simulate a change made outside of skep. */

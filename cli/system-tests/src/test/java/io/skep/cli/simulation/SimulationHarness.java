@@ -3,6 +3,7 @@ package io.skep.cli.simulation;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.CompetingProcess;
 import io.skep.cli.scenarios.harness.DisruptionMonitor;
+import io.skep.cli.scenarios.harness.Disturbances;
 import io.skep.cli.scenarios.harness.LossMonitor;
 import io.skep.cli.scenarios.harness.MemoryStore;
 import io.skep.cli.scenarios.harness.Operation;
@@ -79,6 +80,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final UnlockKeyOperator keeper;
     private final DisruptionMonitor disruptions;
     private final VolumeMonitor volumes;
+    private final Disturbances disturbances;
     private final LossMonitor losses = new LossMonitor();
     private final ForeignNetworks foreignNetworks;
     private final FakeCloudProvider provider = new FakeCloudProvider(new RequestInterceptor());
@@ -111,6 +113,7 @@ public final class SimulationHarness implements AutoCloseable {
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
         this.volumes = new VolumeMonitor(world);
+        this.disturbances = new Disturbances(world, volumes);
         this.foreignNetworks = new ForeignNetworks(world);
         HostTag foreign = new HostTag(
                 new Ownership(TopologyShape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN_HOST), FOREIGN_HOST);
@@ -161,6 +164,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public VolumeMonitor volumes() {
         return volumes;
+    }
+
+    public Disturbances disturbances() {
+        return disturbances;
     }
 
     public LossMonitor losses() {
@@ -223,7 +230,7 @@ public final class SimulationHarness implements AutoCloseable {
                 return runProcess(operation, shape, shape.planOptions());
             }
             case "destroy" -> {
-                return runProcess(operation, EMPTY_SHAPE, PlanOptions.DESTROY);
+                return runProcess(operation, EMPTY_SHAPE, PlanOptions.DESTROY.withLostHosts(operation.lostHosts()));
             }
             case "drain", "activate", "rebalance" -> {
                 return runProcess(
@@ -239,9 +246,10 @@ public final class SimulationHarness implements AutoCloseable {
                 rival.savePlan(new PlanOperation(operationContext())
                         .run(ParsedShapes.topology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
                         .plan());
-            case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
-            case "repair" -> world.repair();
-            default -> disturb(operation.verb(), operation.argument());
+            default -> {
+                faultFree &= !Disturbances.isFault(operation.verb());
+                disturbances.perform(operation.verb(), operation.argument());
+            }
         }
         return new RunResult(
                 operation,
@@ -254,24 +262,6 @@ public final class SimulationHarness implements AutoCloseable {
                 List.of(),
                 Duration.ZERO,
                 false);
-    }
-
-    /** Injects a fault into a host, unless the swarm cannot tolerate losing that host. */
-    private void disturb(String verb, String host) {
-        faultFree = false;
-        if (!world.canLose(host)) {
-            return;
-        }
-        switch (verb) {
-            case "vanish" -> world.vanish(host);
-            case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
-            case "cut" -> world.cut(host, Duration.ofMinutes(1));
-            case "crash" -> world.stopEngine(host);
-            case "flush" -> world.flushFirewall(host);
-            case "disk" -> world.fillDisk(host, true);
-            default -> throw new IllegalArgumentException("unknown operation: " + verb);
-        }
-        volumes.afterFault();
     }
 
     /** Creates the plan for a process, or the diagnostics that explain why there is none. */
@@ -320,6 +310,7 @@ public final class SimulationHarness implements AutoCloseable {
             PlanAttempt attempt = planSource.createPlan(operationContext, operation);
             plan = attempt.plan();
             keeper.respondTo(attempt.diagnostics());
+            volumes.declaredLost(operation.lostHosts());
             volumes.planned(plan, attempt.diagnostics());
             if (plan.isPresent()) {
                 applyResult = Optional.of(new ApplyOperation(operationContext, stop, preflight(operation))

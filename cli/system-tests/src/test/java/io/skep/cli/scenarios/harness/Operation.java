@@ -1,5 +1,6 @@
 package io.skep.cli.scenarios.harness;
 
+import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -7,9 +8,10 @@ import java.util.SplittableRandom;
  * One event in a scenario, written as one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
  *
  * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
- *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), or
- *     {@code repair}, which ends all faults
- * @param argument a shape or a host name
+ *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), a part of
+ *     an outage ({@code down}, {@code isolate}, {@code return}), {@code timers}, which makes the backups that are due, or
+ *     {@code repair}, which ends all faults and outages
+ * @param argument a shape or a host name; for {@code destroy}, a host that the user declares lost
  * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts
  *     only state writes
  * @param faults the fault rates and seed in the format of {@link io.skep.cli.simulation.HostFaults}, or empty for no
@@ -55,6 +57,25 @@ public record Operation(String verb, String argument, int kill, String faults) {
         return random.nextInt(10) < 4
                 ? FAULT_RATES.get(random.nextInt(FAULT_RATES.size())) + ",seed=" + random.nextInt(1_000_000)
                 : "";
+    }
+
+    /** Returns whether neither a kill nor faults are aimed at this operation. */
+    public boolean isUndisturbed() {
+        return kill == 0 && faults.isEmpty();
+    }
+
+    /** Returns whether this is an apply with {@code -target} or {@code -exclude}. */
+    public boolean isPartial() {
+        return verb.equals("apply") && TopologyShape.parse(argument).planOptions().isPartial();
+    }
+
+    /** Returns the hosts that this operation passes to {@code -lost}. */
+    public List<Address> lostHosts() {
+        return switch (verb) {
+            case "apply" -> TopologyShape.parse(argument).planOptions().lostHosts();
+            case "destroy" -> argument.isBlank() ? List.of() : List.of(Address.of("host", argument));
+            default -> List.of();
+        };
     }
 
     Operation withoutFaults() {

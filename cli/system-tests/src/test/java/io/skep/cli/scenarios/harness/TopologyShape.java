@@ -7,6 +7,7 @@ import io.skep.cli.scenarios.random.SettingScenarios;
 import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ public record TopologyShape(
         return settings.containsKey(key) ? List.of(setting(key).split(",")) : List.of();
     }
 
-    /** Returns the options that the settings {@code target}, {@code exclude}, {@code replace} and {@code destroy} stand for. */
+    /** Returns the options that the settings {@code target}, {@code exclude}, {@code replace}, {@code lost} and {@code destroy} stand for. */
     public PlanOptions planOptions() {
         return new PlanOptions(
                 list("target"),
@@ -138,7 +139,7 @@ public record TopologyShape(
                 list("replace"),
                 settings.containsKey("destroy") ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.NORMAL,
                 false,
-                true);
+                true).withLostHosts(list("lost").stream().map(host -> Address.of("host", host)).toList());
     }
 
     /** Returns the number of managers. */

@@ -34,6 +34,7 @@ public final class VolumeMonitor {
 
     private final SimulatedWorld world;
     private final SortedMap<String, Volume> volumes = new TreeMap<>();
+    private final List<StrandedCopy> stranded = new ArrayList<>();
     private Optional<String> violation = Optional.empty();
     private int writes;
 
@@ -55,6 +56,15 @@ public final class VolumeMonitor {
 
         /** Whether a plan has warned that the volume goes back to an earlier copy. */
         boolean warned;
+
+        /** The host of the last write. */
+        String lastHost = "";
+
+        /** The content at the last backup, if there was one. */
+        Optional<String> backedUp = Optional.empty();
+
+        /** Whether the user has declared the host of the last write lost. */
+        boolean abandoned;
     }
 
     public VolumeMonitor(SimulatedWorld world) {
@@ -84,6 +94,39 @@ public final class VolumeMonitor {
         return Optional.ofNullable(volumes.get(name))
                 .filter(volume -> volume.givenUp)
                 .isPresent();
+    }
+
+    /** Returns the host on which a task last wrote to each volume. */
+    public synchronized Map<String, String> lastHosts() {
+        Map<String, String> hosts = new TreeMap<>();
+        volumes.forEach((name, volume) -> hosts.put(name, volume.lastHost));
+        return hosts;
+    }
+
+    /** Returns what lost hosts had of the volumes that were brought up elsewhere. */
+    public synchronized List<StrandedCopy> stranded() {
+        return List.copyOf(stranded);
+    }
+
+    /** Backs up each volume on the host where it is in use, unless that host is silent. */
+    synchronized void runBackupTimers(Set<String> silentHosts) {
+        volumes.forEach((name, volume) -> {
+            if (world.has(volume.lastHost)
+                    && !silentHosts.contains(volume.lastHost)
+                    && world.runBackupTimer(volume.lastHost, name).isPresent()) {
+                volume.backedUp = read(volume.lastHost, name);
+            }
+        });
+    }
+
+    /** Notes the user's consent to go on without the writes that only these hosts have. */
+    public synchronized void declaredLost(List<Address> hosts) {
+        volumes.values().stream()
+                .filter(volume -> hosts.stream().anyMatch(host -> host.label().equals(volume.lastHost)))
+                .forEach(volume -> {
+                    volume.abandoned = true;
+                    volume.struck = true;
+                });
     }
 
     /** Signals the start of a process. Tasks write at once, so a volume that is newly declared may already hold data. */
@@ -141,7 +184,7 @@ public final class VolumeMonitor {
         }
         List<Map.Entry<String, String>> mounts = runningMounts();
         volumes.forEach((name, volume) -> {
-            if (!volume.lost && !hasCompleteCopy(name, volume)) {
+            if (!volume.lost && !volume.abandoned && !hasCompleteCopy(name, volume)) {
                 if (!volume.givenUp) {
                     violated("no host has every write to " + name + " after " + moment);
                 } else if (world.names().containsAll(volume.hosts) && !hasOldCopy(name, volume)) {
@@ -163,11 +206,19 @@ public final class VolumeMonitor {
         String content = read(host, name).orElse("");
         boolean earlierCopy =
                 volume.lost && volume.warned && !content.isEmpty() && volume.acknowledged.startsWith(content);
-        if (!content.startsWith(volume.acknowledged) && !earlierCopy && !volume.givenUp) {
+        boolean restored = volume.abandoned && volume.backedUp.equals(Optional.of(content));
+        if (volume.abandoned
+                && !content.startsWith(volume.acknowledged)
+                && world.has(volume.lastHost)
+                && read(volume.lastHost, name).orElse("").startsWith(volume.acknowledged)) {
+            stranded.add(StrandedCopy.leaveOn(world, volume.lastHost, name, ++writes));
+        }
+        if (!content.startsWith(volume.acknowledged) && !earlierCopy && !restored && !volume.givenUp) {
             violated("a task on " + host + " runs on " + (content.isEmpty() ? "an empty" : "a partial") + " copy of "
                     + name + " after " + moment);
         }
         forget(volume);
+        volume.lastHost = host;
         volume.acknowledged = content + ++writes + "\n";
         world.write(host, SimulatedVolumes.dataFile(name), volume.acknowledged);
     }
@@ -176,6 +227,7 @@ public final class VolumeMonitor {
         volume.acknowledged = "";
         volume.lost = false;
         volume.warned = false;
+        volume.abandoned = false;
     }
 
     private boolean hasCompleteCopy(String name, Volume volume) {

@@ -9,9 +9,11 @@ public final class GoalReached implements Invariant {
 
     @Override
     public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
-        return result.mustConverge() && !result.isComplete()
-                ? Optional.of("plan diagnostics: " + result.planDiagnostics() + ", failed steps: "
-                        + result.applyResult().map(ApplyResult::failed) + ", exception: " + result.failure())
-                : Optional.empty();
+        return result.mustConverge() && !result.isComplete() ? Optional.of(describeFailure(result)) : Optional.empty();
+    }
+
+    static String describeFailure(SimulationHarness.RunResult result) {
+        return "plan diagnostics: " + result.planDiagnostics() + ", failed steps: "
+                + result.applyResult().map(ApplyResult::failed) + ", exception: " + result.failure();
     }
 }

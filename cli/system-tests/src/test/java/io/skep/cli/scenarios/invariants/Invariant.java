@@ -44,6 +44,8 @@ public interface Invariant {
                 new VolumesComplete(),
                 new ProtectionHolds(),
                 new LossesGoLast(),
+                new WorkGoesOn(),
+                new ReturnDoesNoHarm(),
                 new ShortViewHidesNothing());
     }
 }

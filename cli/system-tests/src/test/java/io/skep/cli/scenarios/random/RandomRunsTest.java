@@ -122,6 +122,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_while_a_host_stays_down_or_cut_off() throws Exception {
+        runSeries(new Series("outage", OutageScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }
