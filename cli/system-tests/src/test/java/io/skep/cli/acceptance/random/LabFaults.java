@@ -39,10 +39,14 @@ final class LabFaults {
           kill -9 "$session" || true
         done""";
 
+    private static final String DROP_PACKETS = "iptables -t mangle -I PREROUTING -i eth0 -j DROP";
+    private static final String ACCEPT_PACKETS = "iptables -t mangle -F PREROUTING";
+
     private final RandomLab lab;
     private final EngineEvents events;
     private final List<FutureTask<Boolean>> pending = new CopyOnWriteArrayList<>();
     private final List<String> struck = new CopyOnWriteArrayList<>();
+    private final List<String> downHosts = new ArrayList<>();
     private volatile CountDownLatch repaired = new CountDownLatch(1);
 
     LabFaults(RandomLab lab, EngineEvents events) {
@@ -111,17 +115,52 @@ final class LabFaults {
             }
             case "cut", "split" -> {
                 String spared = verb.equals("split") ? " ! -s " + lab.gateway() : "";
-                run(host, "iptables -t mangle -I PREROUTING -i eth0" + spared + " -j DROP");
+                run(host, DROP_PACKETS + spared);
                 later(() -> {
                     var _ = end.await(PARTITION.toSeconds(), TimeUnit.SECONDS);
-                    return undo(host, "iptables -t mangle -F PREROUTING");
+                    return undo(host, ACCEPT_PACKETS);
                 });
             }
             default -> throw new IllegalArgumentException("unknown fault: " + verb);
         }
     }
 
-    /** Ends all faults, and waits until each struck host that still exists runs its engine. */
+    /**
+     * Silences a host until {@link #bringBack}, and waits until the managers have noticed. The container of a host that is
+     * down goes on without its engine, because skep would start a stopped one.
+     */
+    void silence(String host, boolean down) throws InterruptedException {
+        run(host, DROP_PACKETS);
+        if (down) {
+            run(host, KEEP_DISK);
+            downHosts.add(host);
+        }
+        Await.that("the managers list " + host + " as down").until(() -> isListedAsDown(host), listed -> listed);
+    }
+
+    private boolean isListedAsDown(String host) throws InterruptedException {
+        for (String manager : events.managers()) {
+            if (lab.attempt(manager, "docker node ls --format '{{.Hostname}} {{.Status}}'")
+                    .text()
+                    .contains(host + " Down")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Boots a host that is down, or reconnects one that is cut off. */
+    void bringBack(String host) throws Exception {
+        if (downHosts.remove(host)) {
+            lab.lab().docker("restart", lab.container(host));
+        } else {
+            run(host, ACCEPT_PACKETS);
+        }
+        struck.add(host);
+        repair();
+    }
+
+    /** Ends all faults but a silence, and waits until each struck host that still exists runs its engine. */
     void repair() throws Exception {
         repaired.countDown();
         repaired = new CountDownLatch(1);

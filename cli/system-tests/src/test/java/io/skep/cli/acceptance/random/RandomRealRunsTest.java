@@ -6,24 +6,28 @@ import io.skep.cli.acceptance.harness.RandomLab;
 import io.skep.cli.scenarios.harness.Operation;
 import io.skep.cli.scenarios.harness.Scenario;
 import io.skep.cli.scenarios.random.LongScenarios;
+import io.skep.cli.scenarios.random.OutageScenarios;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@link LongScenarios} on real hosts. {@code -Dskep.seed=S} sets the first seed, {@code -Dskep.runs=N} the
+ * Runs {@link LongScenarios} and {@link OutageScenarios} on real hosts. {@code -Dskep.seed=S} sets the first seed, {@code -Dskep.runs=N} the
  * number of seeds and {@code -Dskep.edits=N} their length. {@code -Dskep.scenario=FILE} runs the operations in a file instead.
- * Odd seeds declare the database's volume.
+ * Odd seeds of the long scenarios declare the database's volume.
  */
 @Tag("slow")
 @Tag("random")
 @Tag("alone")
 class RandomRealRunsTest {
+
+    private static final int EDITS_PER_OUTAGE = 5;
 
     static LongStream seeds() {
         long first = Long.getLong("skep.seed", 1);
@@ -34,9 +38,19 @@ class RandomRealRunsTest {
     @MethodSource("seeds")
     void the_guarantees_hold_on_real_hosts(long seed) throws Exception {
         String file = System.getProperty("skep.scenario", "");
-        Scenario scenario = file.isEmpty()
+        run(seed, file.isEmpty()
                 ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", LongScenarios.EDITS), seed % 2 != 0)
-                : Scenario.parse(Files.readString(Path.of(file)));
+                : Scenario.parse(Files.readString(Path.of(file))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @DisabledIfSystemProperty(named = "skep.scenario", matches = ".+", disabledReason = "the other test replays the file")
+    void work_goes_on_beside_a_silent_host(long seed) throws Exception {
+        run(seed, OutageScenarios.forLab(seed, Integer.getInteger("skep.edits", EDITS_PER_OUTAGE)));
+    }
+
+    private static void run(long seed, Scenario scenario) throws Exception {
         RandomLab lab = new RandomLab(seed);
         Path directory = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target", "random").toAbsolutePath()), "seed-" + seed + "-");

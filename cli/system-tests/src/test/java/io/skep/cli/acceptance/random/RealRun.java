@@ -33,7 +33,8 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Performs a scenario's operations on lab hosts, under load. After each apply that is not killed, it ends all faults,
- * expects the swarm to converge, and has the {@link Inspector} check what happened since it last did.
+ * expects the swarm to converge, and has the {@link Inspector} check what happened since it last did. While a host
+ * stays silent, the {@link OutageInspector} checks each apply instead.
  */
 final class RealRun implements AutoCloseable {
 
@@ -63,6 +64,8 @@ final class RealRun implements AutoCloseable {
     private final Map<String, String> environment = new HashMap<>(TopologyShape.ENVIRONMENT);
     private TopologyShape shape = TopologyShape.parse("");
     private Episode episode = new Episode(shape, SwarmSnapshot.empty());
+    private Optional<OutageInspector> outage = Optional.empty();
+    private boolean hasReturned;
     private boolean advisedToReplace;
     private int commands;
     private int reported;
@@ -104,7 +107,22 @@ final class RealRun implements AutoCloseable {
                 if (result.isPresent() && result.get().text().contains(STALLED)) {
                     forceAsAdvised(result.get());
                 }
+                if (result.isPresent() && outage.isPresent()) {
+                    return checkOutage(outage.get(), result.get());
+                }
                 return result.isEmpty() || converge(result.get().exitCode() == 0);
+            }
+            case "down", "isolate" -> {
+                String host = operation.argument();
+                episode.struck().add(host);
+                outage = Optional.of(new OutageInspector(lab, events, clients, this::violated, host, shape));
+                hasReturned = false;
+                faults.silence(host, operation.verb().equals("down"));
+            }
+            case "return" -> {
+                faults.bringBack(operation.argument());
+                hasReturned = true;
+                outage.orElseThrow().checkReconnected();
             }
             case "repair" -> faults.repair();
             // Every other partition leaves the host reachable for skep.
@@ -112,6 +130,21 @@ final class RealRun implements AutoCloseable {
             default -> strike(operation.verb(), operation.argument(), false);
         }
         return true;
+    }
+
+    /** Checks an apply of an outage. The swarm must converge once the host has returned or is gone. */
+    private boolean checkOutage(OutageInspector inspector, Result result) throws Exception {
+        if (hasReturned) {
+            inspector.checkTakenBack(result, finished(skep().start("volume", "list", "-no-color"), "volume list"));
+        } else {
+            inspector.checkApply(shape, result);
+            if (shape.hosts().containsKey(inspector.host())) {
+                return true;
+            }
+        }
+        outage = Optional.empty();
+        shape = shape.with("lost", "").with("replace", "");
+        return converge(result.exitCode() == 0);
     }
 
     /** Converges if the last apply was killed, and destroys the lab. */
@@ -148,9 +181,9 @@ final class RealRun implements AutoCloseable {
     private Optional<Result> apply(Operation operation) throws Exception {
         Files.writeString(project.resolve("main.hcl"), shape.toHcl(lab));
         Instant start = Instant.now();
-        RunningProcess apply = advisedToReplace
-                ? skep().start("apply", "-auto-approve", "-json", REPLACE)
-                : skep().start("apply", "-auto-approve", "-json");
+        // The user gives up the writes that only a lost host has, as if it had vanished.
+        operation.lostHosts().forEach(host -> episode.vanished().add(host.label()));
+        RunningProcess apply = skep().start(applyArguments());
         try {
             if (!operation.faults().isEmpty()) {
                 SplittableRandom random =
@@ -179,6 +212,19 @@ final class RealRun implements AutoCloseable {
         } finally {
             apply.process().destroyForcibly();
         }
+    }
+
+    private String[] applyArguments() {
+        List<String> arguments = new ArrayList<>(List.of("apply", "-auto-approve", "-json"));
+        for (String flag : List.of("target", "exclude", "replace", "lost")) {
+            if (!shape.setting(flag).isEmpty()) {
+                arguments.add("-" + flag + "=" + shape.setting(flag));
+            }
+        }
+        if (advisedToReplace) {
+            arguments.add(REPLACE);
+        }
+        return arguments.toArray(String[]::new);
     }
 
     /** Waits until steps have started or ended that many times. Returns false if the apply ends first. */

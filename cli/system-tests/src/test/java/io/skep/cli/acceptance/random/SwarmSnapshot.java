@@ -130,6 +130,9 @@ record SwarmSnapshot(
         List<String> lines = new ArrayList<>();
         shape.hosts().forEach((host, role) -> {
             lines.add("host " + host);
+            if (role.equals("engine")) {
+                return;
+            }
             lines.add(String.join(
                     " ",
                     "node " + host,

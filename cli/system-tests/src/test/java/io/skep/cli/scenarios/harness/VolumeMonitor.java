@@ -60,6 +60,8 @@ public final class VolumeMonitor {
         /** The host of the last write. */
         String lastHost = "";
 
+        int lastMachine;
+
         /** The content at the last backup, if there was one. */
         Optional<String> backedUp = Optional.empty();
 
@@ -184,7 +186,8 @@ public final class VolumeMonitor {
         }
         List<Map.Entry<String, String>> mounts = runningMounts();
         volumes.forEach((name, volume) -> {
-            if (!volume.lost && !volume.abandoned && !hasCompleteCopy(name, volume)) {
+            volume.lost |= volume.abandoned && Disturbances.machineOf(world, volume.lastHost) != volume.lastMachine;
+            if (!volume.lost && !hasCompleteCopy(name, volume)) {
                 if (!volume.givenUp) {
                     violated("no host has every write to " + name + " after " + moment);
                 } else if (world.names().containsAll(volume.hosts) && !hasOldCopy(name, volume)) {
@@ -207,10 +210,7 @@ public final class VolumeMonitor {
         boolean earlierCopy =
                 volume.lost && volume.warned && !content.isEmpty() && volume.acknowledged.startsWith(content);
         boolean restored = volume.abandoned && volume.backedUp.equals(Optional.of(content));
-        if (volume.abandoned
-                && !content.startsWith(volume.acknowledged)
-                && world.has(volume.lastHost)
-                && read(volume.lastHost, name).orElse("").startsWith(volume.acknowledged)) {
+        if (volume.abandoned && !volume.lost && !content.startsWith(volume.acknowledged)) {
             stranded.add(StrandedCopy.leaveOn(world, volume.lastHost, name, ++writes));
         }
         if (!content.startsWith(volume.acknowledged) && !earlierCopy && !restored && !volume.givenUp) {
@@ -219,6 +219,7 @@ public final class VolumeMonitor {
         }
         forget(volume);
         volume.lastHost = host;
+        volume.lastMachine = Disturbances.machineOf(world, host);
         volume.acknowledged = content + ++writes + "\n";
         world.write(host, SimulatedVolumes.dataFile(name), volume.acknowledged);
     }

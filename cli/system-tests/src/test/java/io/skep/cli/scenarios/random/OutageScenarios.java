@@ -133,7 +133,7 @@ public final class OutageScenarios {
         }
         apply(consent);
         boolean isFinal = !edited.hosts().containsKey(victim) || !edited.setting("replace").isEmpty();
-        if (!operations.getLast().isUndisturbed() && (isFinal || random.nextInt(3) > 0)) {
+        if (!operations.getLast().isUndisturbed() && (isFinal || onLab || random.nextInt(3) > 0)) {
             operations.add(Operation.apply(consent));
         }
         victimHasData &= !operations.getLast().isUndisturbed();
