@@ -9,7 +9,15 @@ public final class GoalReached implements Invariant {
 
     @Override
     public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
-        return result.mustConverge() && !result.isComplete() ? Optional.of(describeFailure(result)) : Optional.empty();
+        if (!result.mustConverge()) {
+            return Optional.empty();
+        } else if (!result.isComplete()) {
+            return Optional.of(describeFailure(result));
+        }
+        return result.plan()
+                .map(plan -> plan.omissions().deferred())
+                .filter(deferred -> !deferred.isEmpty())
+                .map(deferred -> "every host answers, but the plan defers " + deferred);
     }
 
     static String describeFailure(SimulationHarness.RunResult result) {

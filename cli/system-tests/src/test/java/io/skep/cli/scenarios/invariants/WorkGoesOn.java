@@ -4,10 +4,12 @@ import io.skep.cli.scenarios.harness.VolumeMonitor;
 import io.skep.cli.scenarios.invariants.FleetDifferences.Unmade;
 import io.skep.cli.simulation.SimulationHarness;
 import io.skep.cli.simulation.SimulationHarness.RunResult;
+import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Guarantee 24: while the managers have a quorum, a host that does not answer blocks only the changes that need it. No
@@ -45,7 +47,11 @@ public final class WorkGoesOn implements Invariant {
     }
 
     private static List<String> namedAsLeftOut(Plan plan) {
-        return List.of();
+        return Stream.concat(
+                        plan.omissions().deferred().stream().map(Deferral::change),
+                        plan.omissions().unselected().stream())
+                .map(change -> change.address().toString())
+                .toList();
     }
 
     private static Optional<String> findUnnamed(RunResult result, List<Unmade> unmade) {
