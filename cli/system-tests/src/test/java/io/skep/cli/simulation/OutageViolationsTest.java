@@ -73,8 +73,14 @@ class OutageViolationsTest {
         RunResult returned = restoreElsewhereAndReturn();
         String gate = LocalVolumeSpec.gate("data");
         harness.world().swarms().forEach(swarm -> {
-            swarm.byHand("nodes", nodeOf("delta"), node -> node.withObject("/Spec/Labels").put(gate, "true"));
-            swarm.byHand("nodes", nodeOf("echo"), node -> node.withObject("/Spec/Labels").remove(gate));
+            swarm.byHand(
+                    "nodes",
+                    nodeOf("delta"),
+                    node -> node.withObject("/Spec/Labels").put(gate, "true"));
+            swarm.byHand(
+                    "nodes",
+                    nodeOf("echo"),
+                    node -> node.withObject("/Spec/Labels").remove(gate));
         });
 
         assertViolated(returnDoesNoHarm, returned, "a task runs on the stranded copy of data on delta");

@@ -60,7 +60,8 @@ final class OutageInspector {
             return;
         }
         SilentNeeds needs = new SilentNeeds(shape, Set.of(host), Map.of(host, role), Map.of("data", dataHost));
-        List<String> unmade = SETTLING.last(() -> unmade(shape), lines -> blocked(lines, needs).isEmpty());
+        List<String> unmade = SETTLING.last(
+                () -> unmade(shape), lines -> blocked(lines, needs).isEmpty());
         if (!blocked(unmade, needs).isEmpty()) {
             violated.accept("WorkGoesOn", "these do not need " + host + ", but are missing: " + blocked(unmade, needs));
         }

@@ -38,14 +38,20 @@ class RandomRealRunsTest {
     @MethodSource("seeds")
     void the_guarantees_hold_on_real_hosts(long seed) throws Exception {
         String file = System.getProperty("skep.scenario", "");
-        run(seed, file.isEmpty()
-                ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", LongScenarios.EDITS), seed % 2 != 0)
-                : Scenario.parse(Files.readString(Path.of(file))));
+        run(
+                seed,
+                file.isEmpty()
+                        ? LongScenarios.scenario(
+                                seed, Integer.getInteger("skep.edits", LongScenarios.EDITS), seed % 2 != 0)
+                        : Scenario.parse(Files.readString(Path.of(file))));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @DisabledIfSystemProperty(named = "skep.scenario", matches = ".+", disabledReason = "the other test replays the file")
+    @DisabledIfSystemProperty(
+            named = "skep.scenario",
+            matches = ".+",
+            disabledReason = "the other test replays the file")
     void work_goes_on_beside_a_silent_host(long seed) throws Exception {
         run(seed, OutageScenarios.forLab(seed, Integer.getInteger("skep.edits", EDITS_PER_OUTAGE)));
     }

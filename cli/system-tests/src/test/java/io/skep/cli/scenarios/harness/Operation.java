@@ -66,7 +66,8 @@ public record Operation(String verb, String argument, int kill, String faults) {
 
     /** Returns whether this is an apply with {@code -target} or {@code -exclude}. */
     public boolean isPartial() {
-        return verb.equals("apply") && TopologyShape.parse(argument).planOptions().isPartial();
+        return verb.equals("apply")
+                && TopologyShape.parse(argument).planOptions().isPartial();
     }
 
     /** Returns the hosts that this operation passes to {@code -lost}. */

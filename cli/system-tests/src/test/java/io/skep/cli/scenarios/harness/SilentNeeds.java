@@ -23,7 +23,8 @@ public record SilentNeeds(
     /** A service needs a node that can run it. */
     public boolean ofService(String service) {
         return shape.mounts(service).stream().anyMatch(this::ofVolume)
-                || silent.stream().anyMatch(host -> shape.setting("where-" + service).equals("node.hostname==" + host));
+                || silent.stream()
+                        .anyMatch(host -> shape.setting("where-" + service).equals("node.hostname==" + host));
     }
 
     /** A silent node counts against the batch and the quorum, so another node may have to stay in service. */

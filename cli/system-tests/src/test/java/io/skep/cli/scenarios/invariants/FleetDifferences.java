@@ -44,7 +44,8 @@ final class FleetDifferences {
         this.silent = harness.disturbances().silentHosts();
         Map<String, String> silentRoles = new TreeMap<>();
         silent.forEach(host -> roleOf(host).ifPresent(role -> silentRoles.put(host, role)));
-        this.needs = new SilentNeeds(shape, silent, silentRoles, harness.volumes().lastHosts());
+        this.needs =
+                new SilentNeeds(shape, silent, silentRoles, harness.volumes().lastHosts());
     }
 
     /** Follows one harness through all of its runs, because the swarm does not give back the value of a secret. */
@@ -151,9 +152,7 @@ final class FleetDifferences {
     }
 
     private String sizeLabel(String host) {
-        return world.file(host, "/etc/docker/daemon.json")
-                .orElse("")
-                .replaceFirst("(?s).*\"size=(\\w+)\".*", "$1");
+        return world.file(host, "/etc/docker/daemon.json").orElse("").replaceFirst("(?s).*\"size=(\\w+)\".*", "$1");
     }
 
     private void compare(String address, Object actual, Object desired, boolean needsSilentHost) {

@@ -21,15 +21,17 @@ public final class NoUnintendedDestroy implements Invariant {
                         (change instanceof Change.Delete && plan.desired().containsKey(change.address()))
                                 || (change instanceof Change.Replace replace
                                         && change.address().kind().equals("host")
-                                        && !hasImageChanged(result, replace)))
+                                        && !hasImageChanged(result, replace)
+                                        && !isRequested(result, replace)))
                 .map(Change::toString)
                 .findFirst();
     }
 
-    /**
-     * Returns whether the host's image has changed, which is the only reason that a scenario can give to replace a
-     * host.
-     */
+    private static boolean isRequested(SimulationHarness.RunResult result, Change.Replace replacement) {
+        return result.shape().orElseThrow().planOptions().replaces().contains(replacement.address().toString());
+    }
+
+    /** Returns whether the host's image has changed, which is the only edit with which a scenario replaces a host. */
     private static boolean hasImageChanged(SimulationHarness.RunResult result, Change.Replace replacement) {
         TopologyShape shape = result.shape().orElseThrow();
         String desiredImage =

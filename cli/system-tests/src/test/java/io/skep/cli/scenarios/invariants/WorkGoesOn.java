@@ -37,7 +37,8 @@ public final class WorkGoesOn implements Invariant {
             return Optional.of("the apply beside " + silent + " failed: " + GoalReached.describeFailure(result));
         }
         return unmade.stream()
-                .filter(change -> !change.needsSilentHost() && !result.operation().isPartial())
+                .filter(change ->
+                        !change.needsSilentHost() && !result.operation().isPartial())
                 .findFirst()
                 .map(change -> change.address() + " " + change.detail() + ", although it does not need " + silent);
     }
@@ -62,6 +63,7 @@ public final class WorkGoesOn implements Invariant {
         return unmade.stream()
                 .filter(change -> named.stream().noneMatch(address -> address.matches(change.address())))
                 .findFirst()
-                .map(change -> change.address() + " " + change.detail() + ", but the plan names as left out only " + named);
+                .map(change ->
+                        change.address() + " " + change.detail() + ", but the plan names as left out only " + named);
     }
 }

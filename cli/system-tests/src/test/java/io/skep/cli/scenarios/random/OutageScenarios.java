@@ -132,7 +132,8 @@ public final class OutageScenarios {
             consent = consent.with("replace", (consent.setting("replace") + ",volume.data").replaceFirst("^,", ""));
         }
         apply(consent);
-        boolean isFinal = !edited.hosts().containsKey(victim) || !edited.setting("replace").isEmpty();
+        boolean isFinal = !edited.hosts().containsKey(victim)
+                || !edited.setting("replace").isEmpty();
         if (!operations.getLast().isUndisturbed() && (isFinal || onLab || random.nextInt(3) > 0)) {
             operations.add(Operation.apply(consent));
         }
