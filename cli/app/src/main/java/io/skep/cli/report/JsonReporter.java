@@ -23,6 +23,8 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -108,11 +110,15 @@ public final class JsonReporter implements Reporter {
 
     @Override
     public void deferred(Omissions omissions, NextStep catchUp) {
+        List<String> hosts =
+                omissions.silentHosts().stream().map(Address::label).toList();
+        NextStep bringBack = NextStep.manual("Bring " + Wording.list(hosts, 5)
+                + " back online. If a host is lost for good, `skep status` shows how to go on without it.");
         output.printMessage(
                 OmissionsView.deferredSentence(omissions),
                 "deferred_summary",
                 JsonFragments.withOmissions(JsonWriter.object(), omissions)
-                        .with("next_steps", NextStepFormat.json(List.of(catchUp))));
+                        .with("next_steps", NextStepFormat.json(List.of(bringBack, catchUp))));
     }
 
     @Override

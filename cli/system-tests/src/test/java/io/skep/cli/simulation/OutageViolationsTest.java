@@ -34,7 +34,7 @@ class OutageViolationsTest {
     @BeforeEach
     void cut_off_the_host_of_the_volume() throws InterruptedException {
         perform("apply", SHAPE);
-        perform("timers", "");
+        perform("timers", "delta");
         perform("apply", SHAPE + " :tag-db=2");
         perform("apply", SHAPE);
         perform("isolate", "delta");
@@ -73,6 +73,8 @@ class OutageViolationsTest {
         RunResult returned = restoreElsewhereAndReturn();
         String gate = LocalVolumeSpec.gate("data");
         harness.world().swarms().forEach(swarm -> {
+            swarm.byHand(
+                    "nodes", nodeOf("delta"), node -> node.withObject("/Spec").put("Availability", "active"));
             swarm.byHand(
                     "nodes",
                     nodeOf("delta"),

@@ -113,7 +113,7 @@ public final class SimulationHarness implements AutoCloseable {
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
         this.volumes = new VolumeMonitor(world);
-        this.disturbances = new Disturbances(world, volumes);
+        this.disturbances = new Disturbances(world, volumes, clock);
         this.foreignNetworks = new ForeignNetworks(world);
         HostTag foreign = new HostTag(
                 new Ownership(TopologyShape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN_HOST), FOREIGN_HOST);

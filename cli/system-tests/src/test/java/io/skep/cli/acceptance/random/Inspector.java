@@ -51,7 +51,7 @@ final class Inspector {
     void checkExit(Result result) {
         if (result.exitCode() != 0 && !FAILURE_CODES.contains(result.exitCode())) {
             violated.accept("EndsInTime", "exit code " + result.exitCode());
-        } else if (result.exitCode() != 0 && !result.text().contains("\"type\":\"next_steps\"")) {
+        } else if (result.exitCode() != 0 && !result.text().contains("\"next_steps\":[{")) {
             violated.accept("AdviceWorks", "exit code " + result.exitCode() + " without a next step");
         }
     }

@@ -2,6 +2,7 @@ package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.apply.Pace;
 import io.skep.swarm.fake.FakeSwarm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ public final class Disturbances {
 
     private final SimulatedWorld world;
     private final VolumeMonitor volumes;
+    private final Pace clock;
 
     /** Machines are kept by number, because a replacement gets the name of the one that it replaces. */
     private final Set<Integer> silentMachines = new HashSet<>();
@@ -27,7 +29,8 @@ public final class Disturbances {
     private final Set<Integer> returnedMachines = new HashSet<>();
     private boolean hadOutage;
 
-    public Disturbances(SimulatedWorld world, VolumeMonitor volumes) {
+    public Disturbances(SimulatedWorld world, VolumeMonitor volumes, Pace clock) {
+        this.clock = clock;
         this.world = world;
         this.volumes = volumes;
     }
@@ -37,10 +40,13 @@ public final class Disturbances {
         return !OUTAGE_VERBS.contains(verb) && !verb.equals("leader") && !verb.equals("repair");
     }
 
-    public void perform(String verb, String host) {
+    public void perform(String verb, String host) throws InterruptedException {
         switch (verb) {
             case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
-            case "timers" -> volumes.runBackupTimers(silentHosts());
+            case "timers" -> {
+                clock.pause(Duration.ofHours(1));
+                volumes.runBackupTimers(host, silentHosts().contains(host));
+            }
             case "return" -> bringBack(host);
             case "repair" -> {
                 silentHosts().forEach(this::bringBack);

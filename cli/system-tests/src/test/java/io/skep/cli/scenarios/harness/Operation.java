@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  *
  * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
  *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), a part of
- *     an outage ({@code down}, {@code isolate}, {@code return}), {@code timers}, which makes the backups that are due, or
+ *     an outage ({@code down}, {@code isolate}, {@code return}), {@code timers}, which runs a host's backup timers, or
  *     {@code repair}, which ends all faults and outages
  * @param argument a shape or a host name; for {@code destroy}, a host that the user declares lost
  * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts

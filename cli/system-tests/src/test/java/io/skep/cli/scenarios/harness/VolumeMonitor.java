@@ -110,13 +110,15 @@ public final class VolumeMonitor {
         return List.copyOf(stranded);
     }
 
-    /** Backs up each volume on the host where it is in use, unless that host is silent. */
-    synchronized void runBackupTimers(Set<String> silentHosts) {
+    /** Runs a host's backup timers. Only a backup of the copy that is in use may be restored later. */
+    synchronized void runBackupTimers(String host, boolean isSilent) {
         volumes.forEach((name, volume) -> {
-            if (world.has(volume.lastHost)
-                    && !silentHosts.contains(volume.lastHost)
-                    && world.runBackupTimer(volume.lastHost, name).isPresent()) {
-                volume.backedUp = read(volume.lastHost, name);
+            if (host.equals(volume.lastHost)) {
+                if (!isSilent && world.runBackupTimer(host, name).isPresent()) {
+                    volume.backedUp = read(host, name);
+                }
+            } else if (stranded.stream().anyMatch(copy -> copy.host().equals(host) && copy.hasMachine(world))) {
+                var _ = world.runBackupTimer(host, name);
             }
         });
     }

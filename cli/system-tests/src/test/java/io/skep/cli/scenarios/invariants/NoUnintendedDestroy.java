@@ -28,7 +28,11 @@ public final class NoUnintendedDestroy implements Invariant {
     }
 
     private static boolean isRequested(SimulationHarness.RunResult result, Change.Replace replacement) {
-        return result.shape().orElseThrow().planOptions().replaces().contains(replacement.address().toString());
+        return result.shape()
+                .orElseThrow()
+                .planOptions()
+                .replaces()
+                .contains(replacement.address().toString());
     }
 
     /** Returns whether the host's image has changed, which is the only edit with which a scenario replaces a host. */

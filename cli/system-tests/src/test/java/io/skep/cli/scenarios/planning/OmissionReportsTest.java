@@ -88,7 +88,8 @@ class OmissionReportsTest extends SilentHostFixture {
         JsonNode last = JsonMapper.shared().readTree(lines.lines().toList().getLast());
         assertThat(last.path("type").asString()).isEqualTo("deferred_summary");
         assertThat(last.path("deferred_changes").findValuesAsString("address")).contains("engine.c");
-        assertThat(last.at("/next_steps/0/arguments/0").asString()).isEqualTo("apply");
+        assertThat(last.at("/next_steps/0/instruction").asString()).startsWith("Bring c back online.");
+        assertThat(last.at("/next_steps/1/arguments/0").asString()).isEqualTo("apply");
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class OutageScenarios {
 
     private Scenario generate(int edits) {
         operations.add(Operation.apply(shape));
-        runTimers();
+        runTimers(shape.setting("holder-data"));
         event(random.nextBoolean() ? "down" : "isolate", victim);
         for (int count = 0; count < edits; count++) {
             if (random.nextInt(4) == 0 && shape.hosts().containsValue("worker") && isNode(victim)) {
@@ -92,8 +92,9 @@ public final class OutageScenarios {
         }
         declareLost(shape);
         if (random.nextBoolean()) {
-            runTimers();
+            runTimers(shape.setting("holder-data"));
         }
+        runTimers(victim);
     }
 
     private void remove() {
@@ -110,7 +111,22 @@ public final class OutageScenarios {
         if (isNode(victim) && random.nextInt(3) == 0) {
             shape = shape.with("holder-data", victim);
             apply(shape);
+        } else if (!shape.setting("backup").isEmpty() && isNode(victim)) {
+            loseNextHolder();
         }
+    }
+
+    /** Restores the volume once more, which shows that the returned host's timer has not spoiled the snapshots. */
+    private void loseNextHolder() {
+        String holder = shape.setting("holder-data");
+        if (holder.equals(victim)) {
+            return;
+        }
+        operations.add(Operation.apply(shape));
+        event("down", holder);
+        shape = shape.with("holder-data", victim);
+        operations.add(Operation.apply(shape.with("lost", holder)));
+        event("return", holder);
     }
 
     /** Takes the silent host's duties away, and gives it a role outside the swarm, or none. A worker succeeds a manager. */
@@ -190,9 +206,9 @@ public final class OutageScenarios {
         operations.add(new Operation("apply", Operation.apply(desired).argument(), kill, faults));
     }
 
-    private void runTimers() {
+    private void runTimers(String host) {
         if (!shape.setting("backup").isEmpty()) {
-            event("timers", "");
+            event("timers", host);
         }
     }
 
