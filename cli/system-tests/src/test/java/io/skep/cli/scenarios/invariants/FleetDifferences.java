@@ -59,7 +59,7 @@ final class FleetDifferences {
             }
             TopologyShape shape = result.shape().get();
             Map.of("secrets", "token", "configs", "page")
-                    .forEach((kind, key) -> objects(harness.world(), kind)
+                    .forEach((kind, key) -> objects(harness, kind)
                             .forEach(object ->
                                     contents.putIfAbsent(object.path("ID").asString(), shape.setting(key))));
             boolean isJudged = harness.disturbances().hadOutage()
@@ -70,7 +70,7 @@ final class FleetDifferences {
 
     private List<Unmade> find() {
         shape.services().keySet().forEach(this::compareService);
-        objects(world, "services")
+        objects(harness, "services")
                 .map(service -> service.at("/Spec/Name").asString())
                 .filter(name -> !shape.services().containsKey(name))
                 .forEach(name -> found.add(new Unmade("service." + name, "still exists", false)));
@@ -86,7 +86,7 @@ final class FleetDifferences {
     }
 
     private void compareService(String name) {
-        JsonNode spec = objects(world, "services")
+        JsonNode spec = objects(harness, "services")
                 .map(service -> service.path("Spec"))
                 .filter(each -> each.path("Name").asString().equals(name))
                 .findFirst()
@@ -167,13 +167,15 @@ final class FleetDifferences {
 
     private JsonNode node(String host) {
         String id = world.engine(host).member().nodeId();
-        return objects(world, "nodes")
+        return objects(harness, "nodes")
                 .filter(node -> node.path("ID").asString().equals(id))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
 
-    private static Stream<JsonNode> objects(SimulatedWorld world, String kind) {
-        return world.swarms().stream().filter(swarm -> !swarm.over()).flatMap(swarm -> swarm.objects(kind).stream());
+    private static Stream<JsonNode> objects(SimulationHarness harness, String kind) {
+        return harness.world().swarms().stream()
+                .filter(swarm -> !swarm.over() && !harness.abandoned().includes(swarm))
+                .flatMap(swarm -> swarm.objects(kind).stream());
     }
 }
