@@ -36,6 +36,7 @@ import io.skep.plans.text.value.Value.Masked;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -142,9 +143,10 @@ final class StalePlanCheck {
      * does not need them. Throws if it does: only a plan with a refresh can defer a change.
      */
     private Set<Address> unchangedOnSilentHosts(State state, SortedMap<Address, Observed> observed) {
-        List<Address> silent = observed.keySet().stream()
-                .filter(address -> address.is(Kinds.HOST)
-                        && Silence.reason(observed.get(address)).isPresent())
+        List<Address> silent = observed.entrySet().stream()
+                .filter(found -> found.getKey().is(Kinds.HOST)
+                        && Silence.reason(found.getValue()).isPresent())
+                .map(Map.Entry::getKey)
                 .toList();
         if (silent.isEmpty()) {
             return Set.of();

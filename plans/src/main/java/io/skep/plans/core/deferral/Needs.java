@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,7 +34,7 @@ import java.util.TreeMap;
  * @param context the draft, which no longer has the deferred changes
  * @param deferred the changes that are deferred so far
  */
-public record Needs(PlanInputs inputs, PlanContext context, SortedMap<Address, Change> deferred) {
+public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change> deferred) {
 
     /** Returns the changes that must wait too. Deferring them may change the draft, so ask again until there are none. */
     public List<Deferral> find(Collection<Change> changes) {

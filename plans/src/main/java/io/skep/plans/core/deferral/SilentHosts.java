@@ -16,8 +16,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.PlanWarnings;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,7 +29,7 @@ public final class SilentHosts {
     private static final Address SWARM = Address.of(Kinds.SWARM, "cluster");
 
     private final PlanInputs inputs;
-    private final SortedMap<Address, String> reasons = new TreeMap<>();
+    private final Map<Address, String> reasons = new TreeMap<>();
 
     public SilentHosts(PlanInputs inputs) {
         this.inputs = inputs;

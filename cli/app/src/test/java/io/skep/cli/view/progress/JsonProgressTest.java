@@ -55,7 +55,8 @@ class JsonProgressTest {
                         "\"type\":\"planned_change\",\"change\":{" + RESOURCE + ",\"action\":\"create\"}}",
                         "\"type\":\"change_summary\",\"changes\":{\"add\":1,\"change\":0,\"import\":0,\"remove\":0,"
                                 + "\"operation\":\"plan\"},\"impact\":{\"drains\":[],\"undrained_restarts\":[],\"restart_causes\":{},\"hosts\":[],"
-                                + "\"services\":[],\"services_complete\":true,\"unplaceable\":[],\"left_behind\":[],\"volumes\":[],\"quorum\":null,\"losses\":[]}}");
+                                + "\"services\":[],\"services_complete\":true,\"unplaceable\":[],\"left_behind\":[],\"volumes\":[],\"quorum\":null,\"losses\":[]},"
+                                + "\"silent_hosts\":[],\"deferred_changes\":[],\"unselected_changes\":[]}");
     }
 
     @Test
