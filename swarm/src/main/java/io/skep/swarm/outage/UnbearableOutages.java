@@ -20,8 +20,8 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -131,7 +131,7 @@ final class UnbearableOutages {
 
     /** The node's own steps only follow from a change to its engine or machine, so that change is the one that waits. */
     private void deferOutage(Address node, String reason) {
-        SortedSet<Address> causes = new TreeSet<>();
+        Set<Address> causes = new TreeSet<>();
         graph.steps().stream()
                 .filter(step -> step.effects().stream()
                         .anyMatch(effect -> effect instanceof Effect.EngineDown

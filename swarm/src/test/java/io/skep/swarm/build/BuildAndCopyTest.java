@@ -241,6 +241,19 @@ class BuildAndCopyTest {
     }
 
     @Test
+    void an_image_that_only_a_silent_node_may_have_is_missing_as_long_as_its_builder_answers() throws Exception {
+        context.addOutputs(Address.of("node_images", "b"), NodeImagesType.OUTPUTS);
+        ImageOutputs built = ImageOutputs.of(Entries.NONE.with(ImageOutputs.BUILDER, Values.text(A.id())));
+        a.onRequest(INSPECT, 404, "{\"message\":\"No such image\"}");
+
+        context.makeUnreachable("b");
+        assertThat(ImageSearch.run(context, IMAGE, built).askedAllNodes()).isTrue();
+
+        context.makeUnreachable("a");
+        assertThat(ImageSearch.run(context, IMAGE, built).askedAllNodes()).isFalse();
+    }
+
+    @Test
     void a_plan_warns_of_a_build_host_that_does_not_answer() throws Exception {
         write("FROM scratch");
         Address image = Address.of("image", "app");

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -195,7 +196,7 @@ public class FakeSwarmContext implements ApplyContext {
     public Connection connect(Address host) throws RemoteException {
         Connection connection = hosts.get(host);
         if (connection == null) {
-            throw new RemoteException(host.name() + ": no route to host", true);
+            throw new NoAnswerException(host.name() + ": no route to host");
         }
         return connection;
     }

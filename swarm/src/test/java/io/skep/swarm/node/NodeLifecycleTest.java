@@ -247,6 +247,21 @@ class NodeLifecycleTest {
     }
 
     @Test
+    void a_host_is_reported_down_only_once_a_manager_that_answers_has_lost_its_node() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c", "d").formSwarm("a=manager", "b=manager", "c=manager", "d=worker");
+        fleet.context.makeUnreachable("a");
+        Address worker = Fleet.node("d").host();
+        assertThat(DownReport.listsAsDown(fleet.context, worker)).isFalse();
+
+        fleet.engine("d").silence();
+        assertThat(DownReport.listsAsDown(fleet.context, worker)).isTrue();
+
+        fleet.context.makeUnreachable("b");
+        fleet.context.makeUnreachable("c");
+        assertThat(DownReport.listsAsDown(fleet.context, worker)).isFalse();
+    }
+
+    @Test
     void a_node_that_left_manually_is_replaced_without_an_orphaned_entry() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         String previousId = Values.textOf(fleet.context.outputs(B), "node_id").orElseThrow();

@@ -177,7 +177,9 @@ public final class ApplyWorkflow {
             reportFindings(result);
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
-            new SshConfig(session.skep()).nextStepHint(result.state()).ifPresent(session.reporter()::hint);
+            new SshConfig(session.skep())
+                    .nextStepHint(result.state(), plan.omissions().silentHosts())
+                    .ifPresent(session.reporter()::hint);
             return reportOmissions(plan);
         }
         // The apply failed or was interrupted. Say how far it got, and how to resume it.

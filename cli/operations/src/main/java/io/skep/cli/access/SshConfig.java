@@ -8,6 +8,7 @@ import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.ssh.config.SshConfigRenderer;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,16 +57,20 @@ public final class SshConfig {
 
     /**
      * Returns a hint with a command that inspects the cluster from its first manager, or else its first engine, or that
-     * logs in to its first host. Returns empty if there is no such host to log in to.
+     * logs in to its first host. Skips silent hosts. Returns empty if there is no such host to log in to.
      */
-    public Optional<String> nextStepHint(State state) {
+    public Optional<String> nextStepHint(State state, List<Address> silentHosts) {
+        Predicate<ResourceState> answers =
+                resource -> !silentHosts.contains(resource.address().host());
         Optional<ResourceState> manager = resources(state, Kinds.NODE)
+                .filter(answers)
                 .filter(node -> NodeSpec.of(node.spec()).isManager())
                 .findFirst();
-        Optional<ResourceState> engine = resources(state, Kinds.ENGINE).findFirst();
+        Optional<ResourceState> engine =
+                resources(state, Kinds.ENGINE).filter(answers).findFirst();
         Optional<String> dockerCommand = manager.map(_ -> "docker node ls").or(() -> engine.map(_ -> "docker info"));
         return manager.or(() -> engine)
-                .or(() -> resources(state, Kinds.HOST).findFirst())
+                .or(() -> resources(state, Kinds.HOST).filter(answers).findFirst())
                 .map(resource -> state.resources().get(resource.address().host()))
                 .flatMap(host -> hintFor(host, dockerCommand));
     }

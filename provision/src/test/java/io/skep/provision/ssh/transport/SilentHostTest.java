@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the wait for a host behind a port that can stop answering, as that of a frozen machine does. */
 @Timeout(60)
 @Tag("tools")
+@Tag("long")
 class SilentHostTest extends SshServerFixture {
     private static final Witness DOWN = () -> true;
 

@@ -112,6 +112,33 @@ class SilentNodeOutagesTest extends FleetFixture {
     }
 
     @Test
+    void a_secret_is_rotated_and_a_network_removed_beside_a_service_that_waits() throws IOException {
+        write("password", "first-value");
+        edit("replicas      = 2", "secret { source = secret.password }\nnetworks = [network.old]");
+        write("db.hcl", """
+                secret "password" { value = sensitive(file("password")) }
+                service "db" {
+                  image         = "db:1"
+                  resolve_image = "never"
+                  host          = host.w["x"]
+                  secret { source = secret.password }
+                }
+                """);
+        write("network.hcl", "network \"old\" {}");
+        succeed("apply", "-auto-approve");
+        world.takeDown("x");
+        write("password", "second-value");
+        write("network.hcl", "");
+        edit("networks = [network.old]", "");
+
+        assertThat(unwrappedOutput(DEFERRED, "apply", "-auto-approve"))
+                .contains("Update service web", "Remove network old: done", "service.db still uses it")
+                .doesNotContain("may still exist");
+
+        catchUp("x");
+    }
+
+    @Test
     void a_new_root_certificate_waits_for_every_node_and_holds_no_release_back() throws IOException {
         world.takeDown("x");
         edit("swarm {}", "swarm {\n rotate { ca = \"1\" }\n}");
