@@ -77,6 +77,32 @@ class InjectedEventsTest {
     }
 
     @Test
+    void an_apply_that_defers_a_change_fails_its_run() throws IOException {
+        playground.write("main.hcl", """
+                variable "key" { sensitive = true }
+                variable "motd" { default = "one" }
+                host "solo" {
+                  driver "simulated" {}
+                }
+                file "motd" {
+                  path    = "/etc/motd"
+                  content = var.motd
+                }
+                """);
+
+        RunResult result = playground.runTest("""
+                run "made" {}
+                run "edited" {
+                  variables { motd = "two" }
+                  world { cut = [host.solo] }
+                }
+                """);
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out() + result.err()).contains("Change deferred");
+    }
+
+    @Test
     void an_unexpected_fault_skips_the_remaining_runs() throws IOException {
         String text = """
                 run "broken" {

@@ -119,6 +119,14 @@ class OmissionReportsTest extends SilentHostFixture {
     }
 
     @Test
+    void a_rehearsal_says_that_its_copy_has_every_host() throws IOException {
+        editEngineOfC();
+        edit("web:1", "web:2");
+
+        assertThat(unwrappedOutput(0, "rehearse")).contains("A host does not answer, but its copy does.");
+    }
+
+    @Test
     void an_apply_without_a_refresh_works_around_the_host() throws IOException {
         editEngineOfC();
         edit("web:1", "web:2");
