@@ -242,7 +242,7 @@ build_host_images() {
 # prepare_area AREA: what only the tests of that area need.
 prepare_area() {
     case $1 in
-    backends | volumes) ready_s3_server ;;
+    backends | recovery | volumes) ready_s3_server ;;
     clouds) bin/cloud-init-image.sh >/dev/null ;;
     providers)
         prepare_area clouds

@@ -9,6 +9,7 @@ import io.skep.provision.problem.Problem;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.ManualDrain;
+import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.status.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -121,6 +122,9 @@ public record HostHealth(
         if (node.isEmpty()) {
             return new Verdict(inputs.observed(host).isPresent() ? HostCondition.RUNNING : HostCondition.UNKNOWN);
         }
+        if (inputs.observed(host.node()).filter(HostHealth::isFenced).isPresent()) {
+            return new Verdict(HostCondition.FENCED);
+        }
         return switch (node.get().availability()) {
             case "drain" ->
                 inputs.state()
@@ -131,6 +135,11 @@ public record HostHealth(
             case "pause" -> new Verdict(HostCondition.PAUSED);
             default -> new Verdict(HostCondition.READY);
         };
+    }
+
+    static boolean isFenced(Observed node) {
+        return node instanceof Observed.Present present
+                && Values.boolOf(present.values(), NodeDocument.FENCED).orElse(false);
     }
 
     /** Returns whether a resource is absent, or exists with this boolean attribute set to false. */

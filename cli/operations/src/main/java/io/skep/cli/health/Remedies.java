@@ -2,7 +2,9 @@ package io.skep.cli.health;
 
 import static io.skep.provision.problem.Problem.manual;
 
+import io.skep.cli.health.outage.HostOutage;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
@@ -35,8 +37,10 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
         return switch (host.condition()) {
             case STOPPED -> start();
             case UNREACHABLE ->
-                manual("Check that the host is on and accepts SSH connections. If its address has changed, correct it"
-                        + " in the topology and run `skep apply`.");
+                manual(
+                        "Check that the host is on and accepts SSH connections. If its address has changed, correct it"
+                                + " in the topology and run `skep apply`.",
+                        replaceOnlyManager(host));
             case FOREIGN -> manual("Check that the topology and the credentials are those of this cluster.");
             case ENGINE_UNREADABLE ->
                 manual("Repair the engine or its settings on the host. `journalctl -u docker` shows its log.", apply());
@@ -48,6 +52,26 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
             case DRAINED_MANUALLY -> List.of(NextStep.skep("activate", argument(host)));
             default -> apply();
         };
+    }
+
+    /**
+     * Returns how to go on if the swarm's only manager is silent. The command is no step of its own, because it gives
+     * up the only copy of the swarm.
+     */
+    private List<NextStep> replaceOnlyManager(HostHealth host) {
+        boolean isSilent = inputs.cluster()
+                .filter(cluster -> cluster.refresh().context().isSilent(host.address()))
+                .isPresent();
+        if (!isSilent || !hosts.stream().filter(this::isManager).toList().equals(List.of(host))) {
+            return List.of();
+        }
+        String command = "skep apply " + Command.quote(HostOutage.lostFlag(host.address()));
+        String replacement = inputs.storedOutput(host.address(), "driver").equals(Optional.of("generic"))
+                ? "set the address of a new server in " + host.address() + ", and run `" + command + "`."
+                : "run `" + command + " " + Command.quote("-replace=" + host.address())
+                        + "`, which deletes the machine with its disk.";
+        return manual("It is the only manager. If it is lost for good, " + replacement
+                + " That deploys the topology to a new swarm, and restores the volumes from their last good backups.");
     }
 
     /**

@@ -18,7 +18,11 @@ import java.util.Optional;
  * @param sites all sites of the cluster
  */
 record Dependents(
-        Address host, SwarmLayout layout, List<StoredVolume> volumes, List<SwarmService> services, List<Site> sites) {
+        Address host,
+        SwarmLayout layout,
+        List<StoredVolume> volumes,
+        List<SwarmService> services,
+        List<ProxiedSite> sites) {
 
     static final int MAX_NAMES = 10;
 
@@ -35,7 +39,7 @@ record Dependents(
     List<String> domainsServedOnlyHere() {
         return sites.stream()
                 .filter(site -> isConfined(site.proxy()))
-                .map(Site::domain)
+                .map(ProxiedSite::domain)
                 .toList();
     }
 
@@ -46,7 +50,7 @@ record Dependents(
                 .filter(site -> layout.service(site.proxy())
                         .filter(proxy -> layout.mayRunOn(proxy, host))
                         .isPresent())
-                .map(Site::domain)
+                .map(ProxiedSite::domain)
                 .toList();
     }
 
@@ -66,7 +70,7 @@ record Dependents(
         return lines;
     }
 
-    private Optional<String> describe(Site site) {
+    private Optional<String> describe(ProxiedSite site) {
         String subject = "Site " + site.domain();
         if (isConfined(site.proxy())) {
             return Optional.of(subject + " is down, because its proxy runs only on " + host.label() + ".");

@@ -38,7 +38,7 @@ public record HostOutage(
             return List.of();
         }
         SwarmLayout layout = swarm.get();
-        List<Site> sites = Site.listIn(state);
+        List<ProxiedSite> sites = ProxiedSite.listIn(state);
         TopologyEdits topology = new TopologyEdits(files);
         return silent.stream()
                 .map(host -> new Dependents(host, layout, volumesOn(host, volumes), layout.confinedTo(host), sites))
@@ -47,6 +47,11 @@ public record HostOutage(
                         || state.resource(dependents.host().node()).isPresent())
                 .map(dependents -> of(state, context, topology, dependents))
                 .toList();
+    }
+
+    /** Returns the flag that gives up a host, with the shortest name that it accepts. */
+    public static String lostFlag(Address host) {
+        return "-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host);
     }
 
     private static List<StoredVolume> volumesOn(Address host, List<StoredVolume> volumes) {

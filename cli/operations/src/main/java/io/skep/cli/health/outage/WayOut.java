@@ -22,7 +22,8 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
         if (dependents.isEmpty()) {
             List<NextStep> steps = new ArrayList<>(leaveDns());
             steps.add(manual("If " + name() + " is lost for good, power it off, remove the block of "
-                    + topology.describe(dependents.host()) + ", and run `" + quote(List.of("apply", lostFlag()))
+                    + topology.describe(dependents.host()) + ", and run `"
+                    + quote(List.of("apply", HostOutage.lostFlag(dependents.host())))
                     + "`."));
             return steps;
         }
@@ -118,7 +119,7 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
     }
 
     private List<String> giveUp() {
-        List<String> command = new ArrayList<>(List.of("apply", lostFlag()));
+        List<String> command = new ArrayList<>(List.of("apply", HostOutage.lostFlag(dependents.host())));
         dependents.volumes().stream()
                 .filter(StoredVolume::hasNoOtherCopy)
                 .forEach(volume -> command.add("-replace=" + volume.address()));
@@ -157,11 +158,6 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
 
     private String addressOf(Address host) {
         return HostOutputs.of(context.outputs(host)).address().orElse(host.label());
-    }
-
-    private String lostFlag() {
-        Address host = dependents.host();
-        return "-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host);
     }
 
     private static String quote(List<String> arguments) {

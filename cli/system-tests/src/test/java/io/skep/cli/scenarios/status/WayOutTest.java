@@ -100,6 +100,12 @@ class WayOutTest extends FleetFixture {
         assertThat(run(0, "status"))
                 .contains("No service or volume needs this host")
                 .doesNotContain("Warning: ");
+
+        world.bringBack("b");
+        clock.pause(Duration.ofMinutes(1));
+        assertThat(run(0, "status"))
+                .contains("b: the host is back, but gets no tasks until an apply lifts its fence.")
+                .doesNotContain("outside of skep");
     }
 
     @Test
@@ -144,6 +150,48 @@ class WayOutTest extends FleetFixture {
         write("hosts.hcl", hosts().replaceFirst("firewall \\{}", "firewall { allow { ports = [\"80\", \"443\"] } }"));
         follow(status);
         assertThat(run(0, "status")).containsPattern("caddy\\Wproxy +global +1/1");
+    }
+
+    @Test
+    void a_proxy_on_every_host_only_needs_the_dead_one_out_of_dns() throws Exception {
+        apply(SITE.replace("host   = host.a", "constraints = [\"node.role==manager\"]"));
+        takeDown("a");
+
+        assertThat(run(0, "status"))
+                .contains("Site shop.example.org is down for the clients that DNS sends to a.")
+                .containsPattern("Take [\\d.]+ out of the DNS record of shop.example.org.")
+                .doesNotContain(", change `");
+    }
+
+    @Test
+    void a_dump_needs_its_load_command_and_a_constraint_its_label() throws Exception {
+        write("hosts.hcl", hosts().replaceFirst("(?s)(\"b\".*?\"manager\")", "$1  labels = { disk = \"ssd\" }"));
+        write(
+                "app.hcl",
+                DATABASE.replace("  backup {", "  backup {\ncommand = [\"dump\"]")
+                        .replace("  mount {", "constraints = [\"node.labels.disk==ssd\"]\n  mount {"));
+        run(0, "apply", "-auto-approve");
+        backUp();
+        takeDown("b");
+
+        assertThat(run(0, "status"))
+                .contains(
+                        "Add `load`, the command that loads the dump, to the backup block of volume.db (app.hcl line 3).",
+                        "Add `\"disk\" = \"ssd\"` to the labels in the swarm block of host.a (hosts.hcl line 1).");
+    }
+
+    @Test
+    void the_only_server_is_to_be_replaced() throws Exception {
+        write("hosts.hcl", HOST.formatted("b", ""));
+        write("app.hcl", DATABASE);
+        run(0, "apply", "-auto-approve");
+        backUp();
+        takeDown("b");
+
+        assertThat(run(1, "status")).contains("It is the only manager.", " apply -lost=b -replace=host.b`");
+
+        run(0, "apply", "-lost=b", "-replace=host.b", "-auto-approve");
+        assertThat(world.file("b", SimulatedVolumes.dataFile("db"))).contains("rows");
     }
 
     @Test

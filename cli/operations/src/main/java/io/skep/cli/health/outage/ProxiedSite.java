@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
  * @param proxy the name of the proxy's service in the swarm
  * @param service the name of the service behind the proxy
  */
-record Site(String domain, String proxy, String service) {
+record ProxiedSite(String domain, String proxy, String service) {
 
     private static final Pattern SITE = Pattern.compile("(?:http://)?(\\S+) \\{");
     private static final Pattern UPSTREAM = Pattern.compile("\\s*dynamic a tasks\\.(\\S+) .*");
 
     /** Lists the sites of the Caddyfiles that were applied. Unlike the topology, those need no variables. */
-    static List<Site> listIn(State state) {
-        List<Site> sites = new ArrayList<>();
+    static List<ProxiedSite> listIn(State state) {
+        List<ProxiedSite> sites = new ArrayList<>();
         for (ResourceState config : state.resources().values()) {
             Address address = config.address();
             Address proxy = Address.of(Kinds.SERVICE, "proxy").withModule(address.module());
@@ -38,8 +38,8 @@ record Site(String domain, String proxy, String service) {
         return sites;
     }
 
-    private static List<Site> parse(String caddyfile, String proxy) {
-        List<Site> sites = new ArrayList<>();
+    private static List<ProxiedSite> parse(String caddyfile, String proxy) {
+        List<ProxiedSite> sites = new ArrayList<>();
         String domain = "";
         for (String line : caddyfile.lines().toList()) {
             Matcher site = SITE.matcher(line);
@@ -47,7 +47,7 @@ record Site(String domain, String proxy, String service) {
             if (site.matches()) {
                 domain = site.group(1);
             } else if (upstream.matches()) {
-                sites.add(new Site(domain, proxy, upstream.group(1)));
+                sites.add(new ProxiedSite(domain, proxy, upstream.group(1)));
             }
         }
         return sites;
