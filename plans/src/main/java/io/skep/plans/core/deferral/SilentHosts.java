@@ -103,7 +103,7 @@ public final class SilentHosts {
         ResourceType type = inputs.types().of(address);
         return Stream.concat(inputs.stored(address).map(ResourceState::spec).stream(), Stream.of(spec))
                 .flatMap(either -> OnHosts.hostsOf(type, address, either).stream())
-                .anyMatch(reasons::containsKey);
+                .anyMatch(host -> reasons.containsKey(host));
     }
 
     /** Returns the hazard of a silent host that stays in the topology. */
