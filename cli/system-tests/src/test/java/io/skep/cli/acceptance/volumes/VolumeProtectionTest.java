@@ -77,6 +77,31 @@ class VolumeProtectionTest {
     }
 
     @Test
+    @Order(0)
+    void a_stranded_copy_survives_every_prune_until_it_is_erased() throws Exception {
+        shell("bravo", """
+                docker volume create books
+                cd /var/lib/docker/volumes/books
+                echo 41 > _data/rows
+                ln -s 1 skep-copy
+                ln -s 1000 skep-series
+                """);
+        assertThat(run("volume list")).contains("(stranded)");
+
+        assertThat(apply()).contains("stranded_copy", "no service restarts");
+
+        String copy = shell("bravo", "docker container prune -f >&2; docker volume prune -f >&2; docker volume ls -q")
+                .getFirst();
+        assertThat(copy).startsWith("books.old-");
+        assertThat(shell("bravo", "docker volume rm " + copy + " >&2 || :; cat /var/lib/docker/volumes/*/_data/rows"))
+                .containsExactly("41");
+        assertThat(run("status")).contains("has a stranded copy", copy);
+
+        run("volume erase " + copy + " -auto-approve");
+        assertThat(shell("bravo", KEEPERS + "; docker volume ls -q")).isEmpty();
+    }
+
+    @Test
     @Order(1)
     void a_volume_without_a_keeper_gets_one_and_no_task_restarts() throws Exception {
         List<String> task = shell("alpha", "echo " + TASK + "; docker rm -f $(docker ps -qf label=io.skep.keeper) >&2");
@@ -230,7 +255,7 @@ class VolumeProtectionTest {
     }
 
     private static String run(String command) throws IOException, InterruptedException {
-        return skep.start(command).await().text().replaceAll("\\s+", " ");
+        return skep.start(command.split(" ", -1)).await().text().replaceAll("\\s+", " ");
     }
 
     private static List<String> shell(String host, String script) throws InterruptedException {
