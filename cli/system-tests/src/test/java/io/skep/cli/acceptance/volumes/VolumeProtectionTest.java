@@ -90,10 +90,10 @@ class VolumeProtectionTest {
 
         assertThat(apply()).contains("stranded_copy", "no service restarts");
 
-        String copy = shell("bravo", "docker container prune -f >&2; docker volume prune -f >&2; docker volume ls -q")
-                .getFirst();
+        String copy = shell("bravo", "docker volume ls -q").getFirst();
         assertThat(copy).startsWith("books.old-");
-        assertThat(shell("bravo", "docker volume rm " + copy + " >&2 || :; cat /var/lib/docker/volumes/*/_data/rows"))
+        shell("bravo", "docker container prune -f; docker volume prune -f; ! docker volume rm " + copy);
+        assertThat(shell("bravo", "cat /var/lib/docker/volumes/" + copy + "/_data/rows"))
                 .containsExactly("41");
         assertThat(run("status")).contains("has a stranded copy", copy);
 
