@@ -13,6 +13,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -448,7 +449,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return OnHosts.super.describeNeed(change, host)
                 + (change instanceof Change.Create
                         ? ""
-                        : ". If that host is lost for good, add " + PlanOptions.lostOption(host));
+                        : ". If that host is lost for good, add " + Command.quote(PlanOptions.lostOption(host)));
     }
 
     /** A volume's services and its backup need it where the topology has it. */

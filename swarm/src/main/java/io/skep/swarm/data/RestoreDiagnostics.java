@@ -2,6 +2,7 @@ package io.skep.swarm.data;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
@@ -52,11 +53,6 @@ final class RestoreDiagnostics {
         return LocalVolumeSpec.before(context, volume)
                 .map(LocalVolumeSpec::hostAddress)
                 .filter(context::isLost);
-    }
-
-    /** Returns the flag that gives up a host, quoted for a shell. */
-    static String lostFlag(Address host) {
-        return Command.quote("-lost=" + host);
     }
 
     /** Says what giving up a host cannot do, and which of its volumes the topology still leaves there. */
@@ -148,7 +144,7 @@ final class RestoreDiagnostics {
         List<String> words = new ArrayList<>(List.of("apply"));
         for (Address host :
                 context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
-            words.add("-lost=" + host);
+            words.add(PlanOptions.lostOption(host));
             if (context.isReplacementRequested(host)) {
                 words.add("-replace=" + host);
             }

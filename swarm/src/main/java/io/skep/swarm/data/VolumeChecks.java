@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
@@ -164,7 +165,7 @@ public final class VolumeChecks implements PlanCheck {
                     "This plan removes or replaces " + holder + ", but the data of " + volume
                             + " cannot be moved off it.",
                     "Bring " + holder + " back online. If it is lost, add "
-                            + RestoreDiagnostics.lostFlag(before.hostAddress())
+                            + Command.quote(PlanOptions.lostOption(before.hostAddress()))
                             + ". The plan then offers the newest backup."));
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && !changes) {
             found.add(error(

@@ -212,7 +212,7 @@ public final class PlanningOptions {
         if (forgetUnreachable) {
             args.add("-forget-unreachable");
         }
-        lost.forEach(host -> args.add("-lost=" + host));
+        lost.forEach(host -> args.add(PlanOptions.lostOption(parseLostHost(host))));
         if (eraseVolumes) {
             args.add("-erase-volumes");
         }

@@ -2,7 +2,7 @@ package io.skep.cli.health;
 
 import static io.skep.provision.problem.Problem.manual;
 
-import io.skep.cli.health.outage.HostOutage;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Observed;
@@ -65,7 +65,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
         if (!isSilent || !hosts.stream().filter(this::isManager).toList().equals(List.of(host))) {
             return List.of();
         }
-        String command = "skep apply " + Command.quote(HostOutage.lostFlag(host.address()));
+        String command = "skep apply " + Command.quote(PlanOptions.lostOption(host.address()));
         String replacement = inputs.storedOutput(host.address(), "driver").equals(Optional.of("generic"))
                 ? "set the address of a new server in " + host.address() + ", and run `" + command + "`."
                 : "run `" + command + " " + Command.quote("-replace=" + host.address())

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -110,8 +111,8 @@ public final class SilentHosts {
     public Diagnostic hazard(Address host) {
         String hint = "When " + host.label() + " answers again, run `skep apply`.";
         if (!inputs.options().lostHosts().contains(host)) {
-            hint += " If it is lost for good, `skep status` shows how to go on with " + PlanOptions.lostOption(host)
-                    + ".";
+            hint += " If it is lost for good, `skep status` shows how to go on with "
+                    + Command.quote(PlanOptions.lostOption(host)) + ".";
         }
         return PlanWarnings.HOST_SILENT
                 .about(

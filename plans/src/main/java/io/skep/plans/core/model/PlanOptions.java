@@ -1,7 +1,6 @@
 package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import java.util.List;
 
@@ -89,9 +88,9 @@ public record PlanOptions(
                 targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ true, lostHosts);
     }
 
-    /** Returns the option that gives up a host, quoted for a shell. */
+    /** Returns the option that gives up a host, with the shortest name that it accepts. It is not quoted for a shell. */
     public static String lostOption(Address host) {
-        return Command.quote("-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host));
+        return "-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host);
     }
 
     /** Returns a copy without {@code -refresh=false}. */

@@ -49,11 +49,6 @@ public record HostOutage(
                 .toList();
     }
 
-    /** Returns the flag that gives up a host, with the shortest name that it accepts. */
-    public static String lostFlag(Address host) {
-        return "-lost=" + (host.module().isEmpty() && host.key().isEmpty() ? host.name() : host);
-    }
-
     private static List<StoredVolume> volumesOn(Address host, List<StoredVolume> volumes) {
         return volumes.stream().filter(volume -> volume.host().equals(host)).toList();
     }

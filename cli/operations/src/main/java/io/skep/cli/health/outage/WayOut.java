@@ -3,6 +3,7 @@ package io.skep.cli.health.outage;
 import static io.skep.plans.failure.NextStep.manual;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
@@ -23,7 +24,7 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
             List<NextStep> steps = new ArrayList<>(leaveDns());
             steps.add(manual("If " + name() + " is lost for good, power it off, remove the block of "
                     + topology.describe(dependents.host()) + ", and run `"
-                    + quote(List.of("apply", HostOutage.lostFlag(dependents.host())))
+                    + quote(List.of("apply", PlanOptions.lostOption(dependents.host())))
                     + "`."));
             return steps;
         }
@@ -119,7 +120,7 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
     }
 
     private List<String> giveUp() {
-        List<String> command = new ArrayList<>(List.of("apply", HostOutage.lostFlag(dependents.host())));
+        List<String> command = new ArrayList<>(List.of("apply", PlanOptions.lostOption(dependents.host())));
         dependents.volumes().stream()
                 .filter(StoredVolume::hasNoOtherCopy)
                 .forEach(volume -> command.add("-replace=" + volume.address()));
