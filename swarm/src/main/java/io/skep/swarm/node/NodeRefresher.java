@@ -194,12 +194,13 @@ final class NodeRefresher {
                         .equals(Optional.of(id));
     }
 
-    /** A fence, and the pause that belongs to it, are no difference until the host answers again. */
+    /** A fence is a difference once the host answers again. Its pause is skep's own doing, and ends with it. */
     private static Entries withFence(Entries values, NodeView entry, LocalView localView) {
-        if (FenceNode.isFenced(entry) && localView instanceof LocalView.Reported) {
-            return values.with(NodeDocument.FENCED, Values.bool(true));
-        }
-        return FenceNode.isPausedByFence(entry) ? values.with("availability", Values.text("active")) : values;
+        Entries unpaused =
+                FenceNode.isPausedByFence(entry) ? values.with("availability", Values.text("active")) : values;
+        return FenceNode.isFenced(entry) && localView instanceof LocalView.Reported
+                ? unpaused.with(NodeDocument.FENCED, Values.bool(true))
+                : unpaused;
     }
 
     private static Entries withStaleAddress(Entries values, NodeView entry, LocalView localView) {

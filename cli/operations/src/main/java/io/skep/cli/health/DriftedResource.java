@@ -19,7 +19,7 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
 
     private static final Set<String> HOST_KINDS = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE);
 
-    /** Returns the drift, except for the status of a certificate or a volume, a stopped host, a fence and a drain by {@code skep drain}. */
+    /** Returns the drift, except for the status of a certificate or a volume, a stopped host and a drain by {@code skep drain}. */
     static List<DriftedResource> list(RefreshResult refresh) {
         return refresh.drift().stream()
                 .map(change -> new DriftedResource(
@@ -39,11 +39,10 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
     private static List<String> attributes(Change change, RefreshResult refresh) {
         boolean drained = ManualDrain.drainedAt(refresh.context().outputs(change.address()))
                 .isPresent();
-        boolean fenced = HostHealth.isFenced(refresh.context().observed(change.address()));
         return change instanceof Change.Update update
                 ? update.differences().stream()
                         .map(Difference::path)
-                        .filter(path -> !((drained || fenced) && path.equals("availability")))
+                        .filter(path -> !(drained && path.equals("availability")))
                         .filter(path -> !(change.address().is(Kinds.VOLUME) && path.equals(LocalVolumeSpec.STATUS)))
                         .filter(path -> !CertificateHealth.isStatus(change.address(), path))
                         .toList()

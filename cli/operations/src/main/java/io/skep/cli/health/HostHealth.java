@@ -137,7 +137,7 @@ public record HostHealth(
         };
     }
 
-    static boolean isFenced(Observed node) {
+    private static boolean isFenced(Observed node) {
         return node instanceof Observed.Present present
                 && Values.boolOf(present.values(), NodeDocument.FENCED).orElse(false);
     }

@@ -86,7 +86,8 @@ class LostHostTest extends FleetFixture {
         world.bringBack("bravo");
         clock.pause(Duration.ofMinutes(1));
         assertThat(availabilities()).containsOnlyOnce("pause");
-        succeed("apply", "-auto-approve");
+        assertThat(succeed("status")).contains("lifts its fence").doesNotContain("availability");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("outside of skep");
 
         assertThat(rulesOf("alpha")).isEmpty();
         assertThat(availabilities()).containsOnly("active");
@@ -193,10 +194,44 @@ class LostHostTest extends FleetFixture {
         loseBravoAndChooseCharlie();
 
         assertThat(unwrappedOutput(REFUSED, "apply", "-auto-approve", "-lost=bravo"))
-                .contains("apply -lost=host.bravo -replace=volume.cache");
+                .contains("apply -lost=bravo -replace=volume.cache");
         succeed("apply", "-auto-approve", "-lost=bravo", "-replace=volume.cache");
 
         assertRestoredOn("charlie", "saved");
+    }
+
+    @Test
+    void two_volumes_are_restored_at_once_and_one_of_them_is_a_stacks() throws IOException, InterruptedException {
+        String files = SimulatedVolumes.dataFile("shop_files");
+        write("compose.yaml", """
+                services:
+                  app: { image: "app:1", volumes: ["files:/files"] }
+                volumes:
+                  files:
+                """);
+        edit("service \"db\" {", """
+                stack "shop" { compose = "compose.yaml" }
+                volume "files" {
+                  name = "shop_files"
+                  host = host.bravo
+                  backup { repository = "s3:https://s3.invalid/files"  password = var.password }
+                }
+                service "db" {""");
+        succeed("apply", "-auto-approve");
+        world.write("bravo", files, "uploads");
+        world.runBackupTimer("bravo", "shop_files").orElseThrow();
+        loseBravoAndChooseCharlie();
+
+        succeed("apply", "-auto-approve", "-lost=bravo");
+
+        assertThat(world.file("charlie", DATA)).contains("saved");
+        assertThat(world.file("charlie", files)).contains("uploads");
+        assertThat(succeed("ps")).containsPattern("shop_app.* charlie .*running");
+        assertThat(succeed("ps")).containsPattern("db.* charlie .*running");
+        world.bringBack("bravo");
+        succeed("apply", "-auto-approve");
+        assertThat(succeed("volume", "list")).contains("db.old-", "shop_files.old-");
+        assertNoChanges();
     }
 
     @Test
