@@ -57,7 +57,8 @@ public record SimulatedVolumes(
         return ROOT + oldCopy + "/skep-stranded";
     }
 
-    private static String marker(String name) {
+    /** Returns the path of the file that has the generation of a complete copy. */
+    public static String marker(String name) {
         return ROOT + name + "/skep-copy";
     }
 

@@ -43,10 +43,9 @@ public record StrandedCopy(Address address, OldCopy copy, boolean hasTimer) {
                     context.outputs(Kinds.VOLUME).entrySet()) {
                 VolumeOutputs present = VolumeOutputs.of(volume.getValue());
                 // A move carries the series with the data, so what an interrupted move has left is not stranded.
-                if (present.name().filter(name::equals).isPresent()
-                        && generation > 0
-                        && generation < present.generation()
-                        && series != present.series()) {
+                boolean isSuperseded =
+                        present.hasEnded(series) || (generation < present.generation() && series != present.series());
+                if (present.name().filter(name::equals).isPresent() && generation > 0 && isSuperseded) {
                     String copyName = OldCopy.nameAt(name, Instant.ofEpochSecond(present.generation()));
                     OldCopy copy = new OldCopy(copyName, host, /* bytes= */ 0, OldCopy.Cause.STRANDED);
                     found.add(new StrandedCopy(volume.getKey(), copy, Boolean.parseBoolean(words[3])));
@@ -79,9 +78,11 @@ public record StrandedCopy(Address address, OldCopy copy, boolean hasTimer) {
         @WithoutEffect("stops only tasks that the swarm has given up, on a node that has not heard of that")
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             VolumeCopy stranded = VolumeCopy.on(context, target, name);
-            long present = VolumeOutputs.of(context.outputs(address)).generation();
-            long generation = stranded.read(context).generation();
-            if (generation > 0 && generation != present) {
+            VolumeOutputs present = VolumeOutputs.of(context.outputs(address));
+            VolumeCopy.Answer found = stranded.read(context);
+            boolean isPresentCopy =
+                    found.generation() == present.generation() && !present.hasEnded(found.number("series"));
+            if (found.generation() > 0 && !isPresentCopy) {
                 stranded.stopTasks(context, Duration.ofSeconds(1));
                 stranded.run(context, "strand", copy);
             }

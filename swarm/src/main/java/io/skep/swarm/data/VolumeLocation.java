@@ -22,7 +22,8 @@ import java.util.function.Predicate;
  * Where the data of a declared volume is, according to the hosts and the gate.
  *
  * <p>A copy whose node has the gate is the newest, because the gate closes before another copy is completed. Otherwise every node is
- * asked, and the highest generation counts.
+ * asked, and the highest generation of the latest series counts. A copy of a series that has ended is never the newest:
+ * its host may have raised its generation in a run that the state did not record.
  *
  * @param answers what each host that was asked has
  * @param failures why a host that may have a newer copy than these could not be asked
@@ -51,7 +52,9 @@ public record VolumeLocation(
         for (Address host : likely) {
             ask(context, host, name, stored, answers, failures);
         }
-        Optional<VolumeCopy> gated = newest(answers, host -> gates.contains(host));
+        Predicate<VolumeCopy> isCurrent =
+                copy -> stored.isHeldBy(context, copy.host()) || !stored.hasEnded(seriesOf(answers, copy));
+        Optional<VolumeCopy> gated = newest(answers, isCurrent.and(copy -> gates.contains(copy.host())));
         if (gated.isPresent()) {
             return new VolumeLocation(gated, answers, new TreeMap<>(), gates);
         }
@@ -66,7 +69,7 @@ public record VolumeLocation(
             }
         }
         Optional<VolumeCopy> newest =
-                newest(answers, _ -> true).filter(copy -> generationOf(answers, copy) >= stored.generation());
+                newest(answers, isCurrent.and(copy -> generationOf(answers, copy) >= stored.generation()));
         failures.keySet()
                 .removeIf(host -> !gates.contains(host) && (newest.isPresent() || !mayHold(host, stored, configured)));
         return new VolumeLocation(newest.filter(_ -> failures.isEmpty()), answers, failures, gates);
@@ -88,8 +91,7 @@ public record VolumeLocation(
             return;
         } else if (context.outputs(host.engine()).entries().isEmpty()) {
             // Uninstalling an engine leaves its data.
-            if (stored.holderAddress().equals(Optional.of(host))
-                    && stored.holderId().equals(VolumeOutputs.idOf(context, host))) {
+            if (stored.isHeldBy(context, host)) {
                 failures.put(host, host.label() + " has no engine");
             }
             return;
@@ -107,10 +109,17 @@ public record VolumeLocation(
         return context.outputs(host).entries().isEmpty();
     }
 
-    private static Optional<VolumeCopy> newest(Map<VolumeCopy, VolumeCopy.Answer> answers, Predicate<Address> hosts) {
+    private static Optional<VolumeCopy> newest(
+            Map<VolumeCopy, VolumeCopy.Answer> answers, Predicate<VolumeCopy> candidates) {
         return answers.keySet().stream()
-                .filter(copy -> generationOf(answers, copy) > 0 && hosts.test(copy.host()))
-                .max(Comparator.comparingLong(copy -> generationOf(answers, copy)));
+                .filter(copy -> generationOf(answers, copy) > 0 && candidates.test(copy))
+                .max(Comparator.<VolumeCopy>comparingLong(copy -> seriesOf(answers, copy))
+                        .thenComparingLong(copy -> generationOf(answers, copy)));
+    }
+
+    private static long seriesOf(Map<VolumeCopy, VolumeCopy.Answer> answers, VolumeCopy copy) {
+        VolumeCopy.Answer answer = answers.get(copy);
+        return answer == null ? 0 : answer.number("series");
     }
 
     private static long generationOf(Map<VolumeCopy, VolumeCopy.Answer> answers, VolumeCopy copy) {

@@ -67,6 +67,16 @@ public record VolumeOutputs(
                         listing.others());
     }
 
+    /** Returns whether a restore or a replacement has ended a series of this volume. Each starts a higher one. */
+    boolean hasEnded(long otherSeries) {
+        return generation > 0 && otherSeries < series;
+    }
+
+    /** Returns whether a host is still the machine that had the data. */
+    boolean isHeldBy(ReadContext context, Address host) {
+        return holderAddress().equals(Optional.of(host)) && holderId.equals(idOf(context, host));
+    }
+
     public Optional<Address> holderAddress() {
         return holder.map(Address::parse);
     }

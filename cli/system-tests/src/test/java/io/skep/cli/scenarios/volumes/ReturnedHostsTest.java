@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -125,6 +126,23 @@ class ReturnedHostsTest extends FleetFixture {
 
         assertThat(unwrappedOutput(0, "apply", "-auto-approve")).contains("Restore snapshot " + goodSnapshot);
         assertThat(world.file("a", DATA)).contains("saved rows");
+    }
+
+    @Test
+    void a_stranded_copy_with_a_higher_generation_does_not_win_while_the_gate_is_closed() {
+        succeed("apply", "-auto-approve", "-lost=m[\"b\"]");
+        world.write("b", SimulatedVolumes.marker("db"), "9999999999");
+        swarm().byHand(
+                        "nodes",
+                        world.engine("c").member().nodeId(),
+                        node -> node.withObject("/Spec/Labels").remove(LocalVolumeSpec.gate("db")));
+        world.bringBack("b");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(world.file("c", DATA)).contains("saved rows");
+        assertThat(world.file("b", SimulatedVolumes.dataFile(strandedCopy()))).contains("newer rows");
+        assertNoChanges();
     }
 
     @Test
