@@ -39,7 +39,9 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,6 +102,17 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return context.findByOutput(KIND, "copied", "true").stream()
                 .map(EngineLocation::of)
                 .toList();
+    }
+
+    /** Returns whether a host may run a service, but lacks its built image because the copy is deferred. */
+    public static boolean lacksImageOf(PlanContext context, Address host, Address service, Entries spec) {
+        Address images = host.as(KIND);
+        Collection<String> copied =
+                NodeImages.of(context.storedSpec(images)).names().known().values();
+        return context.isDeferred(images)
+                && context.dependencies(service).contains(images)
+                && ImageType.isUsedBy(spec)
+                && ServiceSpec.of(spec).image().known().filter(copied::contains).isEmpty();
     }
 
     /** Returns a host's platform. The host needs no engine yet. */

@@ -4,6 +4,10 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.NodeImagesType;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -19,6 +23,9 @@ import java.util.stream.Collectors;
  *
  * <p>For example, w3 is silent. A service that is pinned to w3 must wait, and so must one of three replicas that allows one
  * per node. A global service need not, because Swarm updates its task on w3 when that node returns.
+ *
+ * <p>If only w3's SSH server is silent, the swarm still gives it tasks. A service must then wait if its image is one that
+ * skep brings to the nodes, and w3 may lack it.
  */
 record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
 
@@ -30,7 +37,8 @@ record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
             Change change = context.change(service);
             new ServiceUpdate(service, Optional.empty(), change)
                     .after()
-                    .flatMap(after -> rollouts.whyStalled(change, ServiceSpec.of(after)))
+                    .flatMap(after -> rollouts.whyStalled(change, ServiceSpec.of(after))
+                            .or(() -> rollouts.whyRejected(change, after)))
                     .ifPresent(reason -> stalled.put(service, reason));
         }
         return stalled;
@@ -63,6 +71,35 @@ record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
                 ? Optional.empty()
                 : Optional.of("it needs room for " + needed + " tasks, and the nodes other than " + silent
                         + " have room for " + withoutSilent);
+    }
+
+    private Optional<String> whyRejected(Change change, Entries after) {
+        ServiceSpec spec = ServiceSpec.of(after);
+        if (spec.knownReplicas().equals(Optional.of(0L))) {
+            return Optional.empty();
+        }
+        Placement placement = swarm.placementOf(spec);
+        return swarm.nodes().stream()
+                .filter(node -> context.awaitedHosts().contains(node.address().host()))
+                .filter(node -> node.before().filter(NodeView::isReady).isPresent() && node.mayReceive(placement))
+                .map(node -> node.address().host())
+                .filter(host -> NodeImagesType.lacksImageOf(context, host, change.address(), after)
+                        || mayLackPreloadedImage(host, change))
+                .findFirst()
+                .map(host -> "the swarm still gives tasks to " + host.label()
+                        + ", which does not answer and may lack its image");
+    }
+
+    /** The state does not tell what an engine has loaded, so only the image that a service already runs is safe. */
+    private boolean mayLackPreloadedImage(Address host, Change change) {
+        boolean keepsImage = change instanceof Change.Update update
+                && update.differences().stream()
+                        .noneMatch(difference -> difference.path().equals("image"));
+        return !keepsImage
+                && context.mayUsePreloadedImage(change.address())
+                && (context.isDeferred(host.engine())
+                        || !Values.textsOf(context.storedSpec(host.engine()), "preload")
+                                .isEmpty());
     }
 
     private long capacity(Placement placement, Set<Address> excludedHosts) {

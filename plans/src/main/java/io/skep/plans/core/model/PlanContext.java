@@ -103,6 +103,11 @@ public interface PlanContext {
         return Collections.emptySortedSet();
     }
 
+    /** Returns whether a service's image may come from an archive that the nodes preload. Known while an engine is unreachable. */
+    default boolean mayUsePreloadedImage(Address service) {
+        return false;
+    }
+
     /** Returns whether a resource's change is deferred. The plan then treats it as unchanged, with its stored spec. */
     default boolean isDeferred(Address address) {
         return false;

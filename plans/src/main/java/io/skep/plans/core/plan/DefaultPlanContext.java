@@ -169,6 +169,13 @@ final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public boolean mayUsePreloadedImage(Address service) {
+        return survey(PreloadedServices.class)
+                .filter(preloaded -> preloaded.addresses().contains(service))
+                .isPresent();
+    }
+
+    @Override
     public boolean isDeferred(Address address) {
         return deferred.contains(address);
     }

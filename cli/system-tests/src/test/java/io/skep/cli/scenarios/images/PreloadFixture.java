@@ -42,6 +42,11 @@ abstract class PreloadFixture {
     }
 
     void writeArchive(String file, String tag, String id) throws IOException, InterruptedException {
+        writeArchive(directory, file, tag, id);
+    }
+
+    static void writeArchive(Path directory, String file, String tag, String id)
+            throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("manifest.json"),
                 "[{\"Config\":\"%s.json\",\"RepoTags\":[\"%s\"]}]".formatted(id, tag));
