@@ -173,6 +173,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     }
 
     @Override
+    public Entries valuesForDrift(Entries observed, Entries storedSpec, Map<Address, Entries> deposed) {
+        return ServiceReferences.withOldContentsAsCurrent(observed, ServiceSpec.of(storedSpec), deposed);
+    }
+
+    @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
         return new ImagePinner(context, desired, target).pin(observed);

@@ -1,5 +1,6 @@
 package io.skep.plans.core.deferral;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.resource.Address;
 import java.util.List;
 
@@ -22,6 +23,16 @@ public record Omissions(List<Address> silentHosts, List<Deferral> deferred, List
     /** Returns whether the cluster is known to match the topology once the plan has been applied. */
     public boolean isEmpty() {
         return equals(NONE);
+    }
+
+    /** Returns whether a change is a replacement whose old instance stays, because its deletion is deferred. */
+    public boolean keepsOldInstance(Change change) {
+        return change instanceof Change.Replace replace
+                && replace.createBeforeDestroy()
+                && deferred.stream()
+                        .map(Deferral::address)
+                        .anyMatch(old ->
+                                old.isDeposed() && old.withoutDeposedSuffix().equals(change.address()));
     }
 
     /** Returns the deferred changes that wait for the given one directly. */

@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
@@ -16,7 +17,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds changes made outside skep by comparing the observed state with the stored state. The topology plays no part.
@@ -30,12 +33,15 @@ public final class Drift {
      * or a delete.
      */
     public static List<Change> detect(PlanInputs inputs, SortedSet<Address> selected) {
+        Map<Address, Entries> deposed = inputs.state().resources().values().stream()
+                .filter(stored -> stored.address().isDeposed())
+                .collect(Collectors.toMap(ResourceState::address, ResourceState::outputs));
         List<Change> drift = new ArrayList<>();
         for (ResourceState stored : inputs.state().resources().values()) {
             if (!stored.isPending()
                     && !Kinds.isPassive(stored.address().kind())
                     && selected.contains(stored.address())) {
-                drift.addAll(detectForResource(inputs, stored));
+                drift.addAll(detectForResource(inputs, stored, deposed));
             }
         }
         return drift;
@@ -70,15 +76,17 @@ public final class Drift {
         return new Difference(difference.path(), stored, observed, false);
     }
 
-    private static List<Change> detectForResource(PlanInputs inputs, ResourceState stored) {
+    private static List<Change> detectForResource(
+            PlanInputs inputs, ResourceState stored, Map<Address, Entries> deposed) {
         Address address = stored.address();
         Entries spec = stored.spec();
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, Entries outputs) -> {
                 ResourceType type = inputs.types().of(address);
+                Entries compared = Diffing.of(type).valuesForDrift(values, spec, deposed);
                 List<Difference> differences = type instanceof Deciding deciding
                         ? deciding.drift(stored.outputs(), outputs)
-                        : inputs.differ().differences(type.schema(), spec, spec, values).stream()
+                        : inputs.differ().differences(type.schema(), spec, spec, compared).stream()
                                 .map(difference -> reverse(difference))
                                 .toList();
                 yield differences.isEmpty()

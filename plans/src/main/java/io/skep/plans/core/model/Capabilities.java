@@ -10,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -185,6 +186,16 @@ public final class Capabilities {
          */
         default List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
             return differences;
+        }
+
+        /**
+         * Returns the observed values in which to look for drift. A resource that still uses the old instance of a
+         * replaced dependency needs an update, but it is as skep left it.
+         *
+         * @param deposed the outputs of the old instances that the state still has
+         */
+        default Entries valuesForDrift(Entries observed, Entries storedSpec, Map<Address, Entries> deposed) {
+            return observed;
         }
 
         /**

@@ -4,6 +4,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -56,19 +57,37 @@ final class FileMapper {
 
     private static Entries normalizeFile(Entries block, ContentKind kind) {
         ContentFile file = ContentFile.of(block);
-        String name = file.source()
-                .known()
-                .map(source -> Address.parseReference(kind.keyword(), source).name())
-                .orElse("");
         Entries targeted = file.target().isUnknown()
                 ? block
                 : block.with(
                         "target",
-                        Values.text(file.target().known().orElse(kind == ContentKind.SECRET ? name : "/" + name)));
+                        file.target().known().<Value>map(Values::text).orElseGet(() -> defaultTarget(block, kind)));
         return file.mode()
                 .known()
                 .map(mode -> targeted.with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8)))))
                 .orElse(targeted);
+    }
+
+    /**
+     * Names a file after its secret or config. A source such as {@code secret.db.name} is known only after apply, and
+     * changes with each rotation, so the block that it comes from gives the name. Any other unknown source is the name.
+     */
+    private static Value defaultTarget(Entries block, ContentKind kind) {
+        Value source = block.get("source");
+        return ContentFile.of(block)
+                .source()
+                .known()
+                .map(reference -> Address.parseReference(kind.keyword(), reference))
+                .or(() -> soleOrigin(source).filter(origin -> origin.is(kind.keyword())))
+                .<Value>map(content -> Values.text(kind == ContentKind.SECRET ? content.name() : "/" + content.name()))
+                .orElse(source);
+    }
+
+    private static Optional<Address> soleOrigin(Value value) {
+        List<Address> origins = OpaqueValues.origins(List.of(value)).stream()
+                .map(origin -> Address.parse(origin.resource()))
+                .toList();
+        return origins.size() == 1 ? Optional.of(origins.getFirst()) : Optional.empty();
     }
 
     /**
@@ -138,6 +157,19 @@ final class FileMapper {
             files.sort(BY_TARGET);
             values.blocks(kind.keyword(), files);
         }
+    }
+
+    /** Returns observed values in which each file that has one of the given sources has its substitute. */
+    static Entries renameSources(Entries observed, ContentKind kind, Map<String, String> substitutes) {
+        List<Entries> files = blocks(observed, kind).stream()
+                .map(block -> ContentFile.of(block)
+                        .source()
+                        .known()
+                        .map(substitutes::get)
+                        .map(source -> block.with("source", Values.text(source)))
+                        .orElse(block))
+                .toList();
+        return observed.with(kind.keyword(), new Value.Items(List.copyOf(files)));
     }
 
     private static List<Entries> blocks(Entries spec, ContentKind kind) {

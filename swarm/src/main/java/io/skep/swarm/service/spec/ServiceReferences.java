@@ -2,7 +2,9 @@ package io.skep.swarm.service.spec;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.secret.ContentKind;
@@ -42,6 +44,36 @@ public record ServiceReferences(
         List<String> networks = spec.networkReferences();
         return new ServiceReferences(
                 Networks.resolveIds(manager, context, networks), Networks.deposedIds(context, networks), contents);
+    }
+
+    /**
+     * Returns a service's observed values as if it used the current version of each rotated secret and config.
+     *
+     * @param deposed the outputs of the old versions
+     */
+    public static Entries withOldContentsAsCurrent(Entries observed, ServiceSpec spec, Map<Address, Entries> deposed) {
+        Entries values = observed;
+        for (ContentKind kind : ContentKind.values()) {
+            Map<String, String> references = referencesByOldName(kind, spec, deposed);
+            if (!references.isEmpty()) {
+                values = FileMapper.renameSources(values, kind, references);
+            }
+        }
+        return values;
+    }
+
+    private static Map<String, String> referencesByOldName(
+            ContentKind kind, ServiceSpec spec, Map<Address, Entries> deposed) {
+        Map<String, String> references = new HashMap<>();
+        for (String source : spec.contentReferences(kind)) {
+            Address content = Address.parseReference(kind.keyword(), source);
+            deposed.forEach((old, outputs) -> {
+                if (old.withoutDeposedSuffix().equals(content)) {
+                    ObjectOutputs.of(outputs).name().ifPresent(name -> references.put(name, source));
+                }
+            });
+        }
+        return references;
     }
 
     /** Returns a spec's references to secrets and configs, by object ID. */

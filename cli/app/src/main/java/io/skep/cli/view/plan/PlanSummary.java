@@ -1,5 +1,6 @@
 package io.skep.cli.view.plan;
 
+import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import java.util.List;
@@ -12,7 +13,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
 
     /** Counts the changes and imports of a plan. */
     public static PlanSummary of(Plan plan) {
-        PlanSummary changes = of(plan.changes());
+        PlanSummary changes = of(plan.changes(), plan.omissions());
         return new PlanSummary(
                 changes.add(),
                 changes.change(),
@@ -22,7 +23,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 plan.omissions().deferred().size());
     }
 
-    static PlanSummary of(List<Change> changes) {
+    static PlanSummary of(List<Change> changes, Omissions omissions) {
         int add = 0;
         int change = 0;
         int destroy = 0;
@@ -37,6 +38,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                     add++;
                     forget++;
                 }
+                case Change.Replace replace when omissions.keepsOldInstance(replace) -> add++;
                 case Change.Replace _ -> {
                     add++;
                     destroy++;

@@ -251,7 +251,8 @@ public final class PlanView {
                 types.byHeading(nonDestroying)
                         .forEach((group, changes) -> out.append(String.format(
                                 "  %-20s %s%n",
-                                group.title(), PlanSummary.of(changes).plannedText())));
+                                group.title(),
+                                PlanSummary.of(changes, plan.omissions()).plannedText())));
                 out.append('\n');
             }
         }

@@ -70,6 +70,7 @@ class DeferredChangesTest extends SilentHostFixture {
         applyAndSilence();
         write("d.hcl", manager("d").replace("manager", "worker").replace("# more", "firewall {}"));
 
+        assertThat(deferred()).containsExactly("firewall.c");
         assertThat(apply(6)).contains("Join d", "~ firewall.c: the swarm's members change, and c does not answer.");
 
         assertThat(world.engine("d").member().state()).isEqualTo("active");
@@ -155,9 +156,13 @@ class DeferredChangesTest extends SilentHostFixture {
         edit("host = host.c", "host = host.a");
         skep = skep.with(Map.of("SKEP_VAR_password", "password-two"));
 
-        assertThat(apply(6)).contains("Update service web", "secret.password~1: service.db still uses it.");
+        assertThat(apply(6))
+                .contains("Update service web", "secret.password~1: service.db still uses it.")
+                .contains("0 to destroy, 3 deferred", "0 destroyed, 3 deferred");
 
         assertThat(deferred()).containsExactly("secret.password~1", "service.db", "volume.db");
+        world.bringBack("c");
+        assertThat(output(0, "plan")).contains("service.db", "1 to destroy").doesNotContain("outside of skep");
         assertCatchesUp();
     }
 
