@@ -219,7 +219,7 @@ class LostHostTest extends FleetFixture {
                 service "db" {""");
         succeed("apply", "-auto-approve");
         world.write("bravo", files, "uploads");
-        world.runBackupTimer("bravo", "shop_files").orElseThrow();
+        assertThat(world.runBackupTimer("bravo", "shop_files")).isPresent();
         loseBravoAndChooseCharlie();
 
         succeed("apply", "-auto-approve", "-lost=bravo");
