@@ -29,6 +29,7 @@ final class OutageInspector {
     private final String role;
     private String dataHost;
     private boolean isStranded;
+    private boolean isLost;
 
     /** Starts an outage in a swarm that matches the shape. */
     OutageInspector(
@@ -59,6 +60,7 @@ final class OutageInspector {
         } else if (shape.planOptions().isPartial()) {
             return;
         }
+        isLost |= shape.setting("lost").equals(host);
         SilentNeeds needs = new SilentNeeds(shape, Set.of(host), Map.of(host, role), Map.of("data", dataHost));
         List<String> unmade = SETTLING.last(
                 () -> unmade(shape), lines -> blocked(lines, needs).isEmpty());
@@ -78,6 +80,9 @@ final class OutageInspector {
     private List<String> unmade(TopologyShape shape) throws InterruptedException {
         List<String> actual = SwarmSnapshot.take(lab, events.managers()).describe().stream()
                 .map(this::withoutSilence)
+                // The node of a lost host stays paused until an apply takes it back.
+                .map(line ->
+                        isLost && line.startsWith("node " + host + " ") ? line.replace(" pause ", " active ") : line)
                 .toList();
         List<String> desired = new ArrayList<>(
                 SwarmSnapshot.describe(shape).stream().map(this::withoutSilence).toList());
