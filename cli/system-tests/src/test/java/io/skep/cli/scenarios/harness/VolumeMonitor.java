@@ -34,7 +34,7 @@ public final class VolumeMonitor {
 
     private final SimulatedWorld world;
     private final SortedMap<String, Volume> volumes = new TreeMap<>();
-    private final List<StrandedCopy> stranded = new ArrayList<>();
+    private final List<AbandonedCopy> stranded = new ArrayList<>();
     private Optional<String> violation = Optional.empty();
     private int writes;
 
@@ -106,7 +106,7 @@ public final class VolumeMonitor {
     }
 
     /** Returns what lost hosts had of the volumes that were brought up elsewhere. */
-    public synchronized List<StrandedCopy> stranded() {
+    public synchronized List<AbandonedCopy> stranded() {
         return List.copyOf(stranded);
     }
 
@@ -213,7 +213,7 @@ public final class VolumeMonitor {
                 volume.lost && volume.warned && !content.isEmpty() && volume.acknowledged.startsWith(content);
         boolean restored = volume.abandoned && volume.backedUp.equals(Optional.of(content));
         if (volume.abandoned && !volume.lost && !content.startsWith(volume.acknowledged)) {
-            stranded.add(StrandedCopy.leaveOn(world, volume.lastHost, name, ++writes));
+            stranded.add(AbandonedCopy.leaveOn(world, volume.lastHost, name, ++writes));
         }
         if (!content.startsWith(volume.acknowledged) && !earlierCopy && !restored && !volume.givenUp) {
             violated("a task on " + host + " runs on " + (content.isEmpty() ? "an empty" : "a partial") + " copy of "

@@ -76,7 +76,10 @@ final class FleetDifferences {
                 .forEach(name -> found.add(new Unmade("service." + name, "still exists", false)));
         shape.volumes()
                 .forEach((volume, host) -> compare(
-                        "volume." + volume, harness.volumes().lastHosts().get(volume), host, needs.ofVolume(volume)));
+                        "volume." + volume,
+                        harness.volumes().lastHosts().getOrDefault(volume, ""),
+                        host,
+                        needs.ofVolume(volume)));
         shape.hosts().forEach(this::compareHost);
         harness.machines().stream()
                 .map(machine -> machine.tag().name())

@@ -1,6 +1,6 @@
 package io.skep.cli.scenarios.invariants;
 
-import io.skep.cli.scenarios.harness.StrandedCopy;
+import io.skep.cli.scenarios.harness.AbandonedCopy;
 import io.skep.cli.scenarios.harness.TopologyShape;
 import io.skep.cli.scenarios.invariants.FleetDifferences.Unmade;
 import io.skep.cli.simulated.SimulatedWorld;
@@ -27,7 +27,7 @@ public final class ReturnDoesNoHarm implements Invariant {
     public Optional<String> findViolation(SimulationHarness harness, RunResult result) throws InterruptedException {
         List<Unmade> unmade = differences.after(harness, result);
         Set<String> returned = harness.disturbances().returnedHosts();
-        for (StrandedCopy copy : harness.volumes().stranded()) {
+        for (AbandonedCopy copy : harness.volumes().stranded()) {
             Optional<String> harm = copy.hasMachine(harness.world()) ? findHarm(harness, copy) : Optional.empty();
             if (harm.isPresent()) {
                 return harm;
@@ -49,7 +49,8 @@ public final class ReturnDoesNoHarm implements Invariant {
                 .or(() -> findOldTimer(harness.world(), result.shape().orElseThrow(), returned));
     }
 
-    private static Optional<String> findHarm(SimulationHarness harness, StrandedCopy copy) throws InterruptedException {
+    private static Optional<String> findHarm(SimulationHarness harness, AbandonedCopy copy)
+            throws InterruptedException {
         SimulatedWorld world = harness.world();
         String subject = "the stranded copy of " + copy.volume() + " on " + copy.host();
         boolean hasItsName = world.file(copy.host(), SimulatedVolumes.dataFile(copy.volume()))
@@ -65,7 +66,7 @@ public final class ReturnDoesNoHarm implements Invariant {
     }
 
     /** Asks what {@code skep volume list} asks. After a destroy, skep knows no host that it could ask. */
-    private static boolean isListed(SimulationHarness harness, StrandedCopy copy) throws InterruptedException {
+    private static boolean isListed(SimulationHarness harness, AbandonedCopy copy) throws InterruptedException {
         State state = harness.store().load().orElseThrow();
         boolean hasEngine = state.resources().keySet().stream()
                 .anyMatch(address -> address.toString().equals("engine." + copy.host()));

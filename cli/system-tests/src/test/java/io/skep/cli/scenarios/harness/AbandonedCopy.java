@@ -4,14 +4,14 @@ import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.swarm.data.SimulatedVolumes;
 
 /** The data that a lost host had of a volume when a task first ran on another host's copy. No other copy has its last line. */
-public record StrandedCopy(String volume, String host, int machine, String data) {
+public record AbandonedCopy(String volume, String host, int machine, String data) {
 
     /** Lets the lost host take one more write, as it does if it was only cut off, and notes what it has then. */
-    static StrandedCopy leaveOn(SimulatedWorld world, String host, String volume, int write) {
+    static AbandonedCopy leaveOn(SimulatedWorld world, String host, String volume, int write) {
         String file = SimulatedVolumes.dataFile(volume);
         String data = world.file(host, file).orElse("") + write + " on the lost host\n";
         world.write(host, file, data);
-        return new StrandedCopy(volume, host, Disturbances.machineOf(world, host), data);
+        return new AbandonedCopy(volume, host, Disturbances.machineOf(world, host), data);
     }
 
     /** Returns whether the machine still exists. The copy goes with it. */
