@@ -49,7 +49,10 @@ record OutageProblems(List<HostOutage> outages, Optional<SwarmStatus> swarm) {
         }
         List<NextStep> steps = new ArrayList<>(unreachable.nextSteps());
         steps.addAll(outage.wayOut());
-        return unreachable.withNextSteps(steps).withEffects(effects);
+        Problem complete = unreachable.withNextSteps(steps).withEffects(effects);
+        // Without a command to run, the instructions are alternatives and have no order.
+        boolean hasCommand = steps.stream().anyMatch(NextStep.RunSkep.class::isInstance);
+        return hasCommand ? complete : complete.withNextSteps(Problem.manual(complete.remedy() + "."));
     }
 
     /** Returns whether some managers are unreachable, and all of them are on silent hosts. */
