@@ -52,7 +52,7 @@ record TestClass(
                     @Override
                     public Void visitClass(ClassTree type, Void unused) {
                         classes.add(of(unit, type));
-                        return super.visitClass(type, unused);
+                        return super.visitClass(type, null);
                     }
                 }.scan(unit, null);
             }
