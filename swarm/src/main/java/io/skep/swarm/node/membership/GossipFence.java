@@ -6,11 +6,13 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.model.NodeDocument;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,10 +49,48 @@ final class GossipFence {
         for (NodeView node : Managers.execute(context, EngineApi::nodes)) {
             Optional<Address> host = answeringHost(node);
             if (node.isReady() && host.isPresent()) {
-                editLabels(node, labels -> labels.put(LABEL_PREFIX + ip, "true"));
-                addRule(host.get());
+                raiseOn(host.get(), node);
             }
         }
+    }
+
+    /**
+     * Adds the rules of all standing fences on a host that has just joined. Leaves out the addresses that are in use
+     * again, because another step may be lifting their fences, or a node that was silent has kept the label.
+     */
+    static void extendTo(ApplyContext context, Address host, String nodeId)
+            throws RemoteException, InterruptedException {
+        List<NodeView> nodes = Managers.execute(context, EngineApi::nodes);
+        Optional<NodeView> joined =
+                nodes.stream().filter(node -> node.id().equals(nodeId)).findFirst();
+        List<String> fenced = nodes.stream()
+                .flatMap(node -> droppedBy(node).stream())
+                .distinct()
+                .toList();
+        for (String ip : fenced) {
+            GossipFence fence = new GossipFence(context, ip);
+            if (joined.isPresent() && !fence.isAddressInUse(nodes)) {
+                fence.raiseOn(host, joined.get());
+            }
+        }
+    }
+
+    /** Returns whether the address is that of a node that is back, or of a host that answers. */
+    private boolean isAddressInUse(List<NodeView> nodes) {
+        boolean byNode = nodes.stream()
+                .filter(node -> NodeDocument.addressOf(node).equals(ip))
+                .anyMatch(node -> FenceNode.isFenced(node) ? answeringHost(node).isPresent() : node.isReady());
+        return byNode
+                || context.outputs(Kinds.HOST).entrySet().stream()
+                        .filter(host -> HostOutputs.of(host.getValue())
+                                .internalAddress()
+                                .equals(Optional.of(ip)))
+                        .anyMatch(host -> answers(host.getKey()));
+    }
+
+    private void raiseOn(Address host, NodeView node) throws RemoteException, InterruptedException {
+        editLabels(node, labels -> labels.put(LABEL_PREFIX + ip, "true"));
+        addRule(host);
     }
 
     /** Removes the rule from every node that has it. Changes nothing if there is no fence for this address. */
@@ -73,19 +113,28 @@ final class GossipFence {
     /** Removes all rules from a host whose node leaves the swarm, because the labels go with the node. */
     static void removeAll(ApplyContext context, Address host, NodeView node)
             throws RemoteException, InterruptedException {
-        for (String key : node.labels().propertyNames()) {
-            if (key.startsWith(LABEL_PREFIX)) {
-                new GossipFence(context, key.substring(LABEL_PREFIX.length())).removeRule(host);
-            }
+        for (String ip : droppedBy(node)) {
+            new GossipFence(context, ip).removeRule(host);
         }
+    }
+
+    /** Returns the IP addresses whose gossip a node drops. */
+    private static List<String> droppedBy(NodeView node) {
+        return node.labels().propertyNames().stream()
+                .filter(key -> key.startsWith(LABEL_PREFIX))
+                .map(key -> key.substring(LABEL_PREFIX.length()))
+                .toList();
     }
 
     private Optional<Address> answeringHost(NodeView node) {
         return context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, node.id()).stream()
                 .map(Address::host)
-                .filter(host ->
-                        !context.isSilent(host) && !context.observed(host).isStopped())
+                .filter(this::answers)
                 .findFirst();
+    }
+
+    private boolean answers(Address host) {
+        return !context.isSilent(host) && !context.observed(host).isStopped();
     }
 
     @WithoutEffect("no constraint names this label")

@@ -103,6 +103,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 JOIN_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
                 NodeView::isUp);
+        GossipFence.extendTo(context, host(), id);
         // RenewAddresses removes the redirects after it has fixed the stale addresses. If that step ran for another
         // node during this join, it may have finished before this host's redirects were added, so remove them here.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {

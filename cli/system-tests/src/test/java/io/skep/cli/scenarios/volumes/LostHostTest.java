@@ -97,6 +97,26 @@ class LostHostTest extends FleetFixture {
     }
 
     @Test
+    void a_node_that_joins_gets_the_fence_unless_the_same_apply_lifts_it() throws IOException, InterruptedException {
+        loseBravoAndChooseCharlie();
+        write("delta.hcl", HOST.formatted("delta").replace("manager", "worker"));
+        succeed("apply", "-auto-approve", "-lost=bravo");
+        write("echo.hcl", HOST.formatted("echo").replace("manager", "worker"));
+        succeed("apply", "-auto-approve");
+        assertThat(List.of("alpha", "delta", "echo"))
+                .allSatisfy(host -> assertThat(rulesOf(host)).hasSize(1));
+
+        world.bringBack("bravo");
+        clock.pause(Duration.ofMinutes(1));
+        write("foxtrot.hcl", HOST.formatted("foxtrot").replace("manager", "worker"));
+        succeed("apply", "-auto-approve");
+
+        assertThat(List.of("alpha", "delta", "echo", "foxtrot"))
+                .allSatisfy(host -> assertThat(rulesOf(host)).isEmpty());
+        assertNoChanges();
+    }
+
+    @Test
     void approval_alone_gives_up_nothing() throws IOException {
         loseBravoAndChooseCharlie();
 
