@@ -60,13 +60,19 @@ public record SwarmSurvey(
             if (!task.isUnwanted() && !slots.add(task.serviceId() + "." + task.slot())) {
                 surplus.merge(task.serviceId(), 1L, Long::sum);
             }
-            if (LIVE_STATES.contains(task.state())) {
+            if (LIVE_STATES.contains(task.state()) && !isGivenUp(task)) {
                 byService
                         .computeIfAbsent(task.serviceId(), _ -> new ArrayList<>())
                         .add(task.nodeId());
             }
         }
         return new SwarmSurvey(nodes, services, Optional.of(byService), surplus);
+    }
+
+    /** A node that is down reports nothing, so the tasks that the swarm has taken from it keep their last state. */
+    private boolean isGivenUp(SwarmTask task) {
+        return task.isUnwanted()
+                && nodes.stream().anyMatch(node -> node.isDown() && node.id().equals(task.nodeId()));
     }
 
     /** Returns the ID of the node of each of a service's tasks, or empty if the tasks were not read. */

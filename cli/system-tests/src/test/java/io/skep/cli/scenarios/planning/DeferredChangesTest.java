@@ -64,6 +64,18 @@ class DeferredChangesTest extends SilentHostFixture {
     }
 
     @Test
+    void the_removal_of_the_silent_host_has_no_impact_on_a_service_that_has_left_it() throws IOException {
+        declare("");
+        edit("# web", "host = host.c\n mount { source = \"cache\"  target = \"/cache\" }");
+        applyAndSilence();
+        edit("host = host.c", "host = host.a");
+        apply(0);
+        edit(manager("c"), "");
+
+        assertThat(apply(0, "-lost=c")).doesNotContain("service.web", "local-data-left-behind");
+    }
+
+    @Test
     void a_server_joins_although_a_firewall_cannot_admit_it_yet() throws IOException {
         declare("");
         edit("# more", "firewall {}");
