@@ -5,6 +5,7 @@ import static io.skep.provision.problem.Problem.manual;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
@@ -66,7 +67,11 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
             return List.of();
         }
         String command = "skep apply " + Command.quote(PlanOptions.lostOption(host.address()));
-        String replacement = inputs.storedOutput(host.address(), "driver").equals(Optional.of("generic"))
+        boolean isGeneric = inputs.state()
+                .resource(host.address())
+                .filter(stored -> HostOutputs.of(stored.spec()).isGeneric())
+                .isPresent();
+        String replacement = isGeneric
                 ? "set the address of a new server in " + host.address() + ", and run `" + command + "`."
                 : "run `" + command + " " + Command.quote("-replace=" + host.address())
                         + "`, which deletes the machine with its disk.";

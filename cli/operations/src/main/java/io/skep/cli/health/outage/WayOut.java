@@ -116,7 +116,11 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
     }
 
     private boolean isGeneric() {
-        return HostOutputs.of(context.outputs(dependents.host())).isGeneric();
+        return relocation
+                .state()
+                .resource(dependents.host())
+                .filter(host -> HostOutputs.of(host.spec()).isGeneric())
+                .isPresent();
     }
 
     private List<String> giveUp() {

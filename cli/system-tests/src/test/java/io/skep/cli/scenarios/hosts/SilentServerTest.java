@@ -1,0 +1,82 @@
+package io.skep.cli.scenarios.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.vms.ProviderVmsFixture;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Verifies what skep says of a {@code generic} server that does not answer, whose machine it can never delete. */
+@Tag("long")
+class SilentServerTest extends ProviderVmsFixture {
+
+    private static final String SERVERS = """
+            skep { name = "shop" }
+            terraform {
+              required_providers {
+                fake = { source = "example/fake" }
+              }
+            }
+            resource "fake_vm" "all" {
+              for_each = toset(["alpha", "bravo"])
+              name     = each.key
+              image    = "one"
+              memory   = 1
+            }
+            """;
+
+    @Override
+    public void editFirstTopology() throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), SERVERS);
+    }
+
+    @BeforeEach
+    void createSwarmOnServers() throws IOException {
+        logins.scanKeys();
+        declareHost("alpha", "manager");
+        declareHost("bravo", "worker");
+        apply();
+    }
+
+    @Test
+    void status_advises_a_new_address_for_a_server_with_a_volume() throws IOException {
+        Files.writeString(directory.resolve("db.hcl"), "volume \"db\" { host = host.bravo }\n");
+        apply();
+        world.takeDown("bravo");
+
+        assertThat(status()).contains("Set the server's address in host.bravo").doesNotContain("-replace=host.");
+    }
+
+    @Test
+    void status_advises_a_new_address_for_the_only_manager() {
+        world.takeDown("alpha");
+
+        assertThat(status())
+                .contains("set the address of a new server in host.alpha")
+                .doesNotContain("-replace=host.");
+    }
+
+    private void declareHost(String name, String role) throws IOException {
+        String address = world.machines().all().stream()
+                .filter(machine -> machine.tag().name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .address();
+        Files.writeString(directory.resolve(name + ".hcl"), """
+                host "%s" {
+                  driver "generic" { address = "%s" }
+                  engine {}
+                  swarm { role = "%s" }
+                }
+                """.formatted(name, address, role));
+    }
+
+    private String status() {
+        RunResult result = run("status");
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+}
