@@ -58,8 +58,10 @@ final class RestoreDiagnostics {
     /** Says what giving up a host cannot do, and which of its volumes the topology still leaves there. */
     static List<Diagnostic> ofLostHosts(PlanContext context) {
         List<Diagnostic> found = new ArrayList<>();
-        for (Address host :
-                context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
+        for (Address host : context.addresses(Kinds.HOST)) {
+            if (!context.isLost(host) && !leavesRunningSwarm(context, host)) {
+                continue;
+            }
             if (FenceNode.isNeeded(context, host)) {
                 found.add(ofHostThatMayRun(context, host));
             }
@@ -70,6 +72,14 @@ final class RestoreDiagnostics {
             }
         }
         return found;
+    }
+
+    /** A silent host whose block is removed is given up even without {@code -lost}, unless it holds a volume. */
+    private static boolean leavesRunningSwarm(PlanContext context, Address host) {
+        return context.silentHosts().contains(host)
+                && context.change(host) instanceof Change.Delete
+                && context.change(host.node()) instanceof Change.Delete
+                && !context.desiredAddresses(Kinds.NODE).isEmpty();
     }
 
     private static Diagnostic ofHostThatMayRun(PlanContext context, Address host) {

@@ -182,7 +182,7 @@ public final class VolumeWarnings {
             Risk.DATA,
             "lost-host-may-run",
             "Lost host may still be running",
-            "A host that `-lost` gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
+            "A silent host that a plan gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
                     + " clients that reach it write to its old data.",
             "Power the host off, which ends its tasks for good. Until then, take it out of DNS.");
 

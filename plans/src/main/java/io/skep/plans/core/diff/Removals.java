@@ -5,16 +5,24 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle.SkipDestroy;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.Set;
 
 /** Decides what becomes of a resource that is in the state only: it is destroyed or forgotten. */
 public record Removals(PlanInputs inputs) {
+
+    /** The kinds that hold data or a cluster's membership, which only a flag may give up. */
+    private static final Set<String> NEVER_LEFT_BEHIND =
+            Set.of(Kinds.HOST, Kinds.NODE, Kinds.LEGACY_SWARM, Kinds.VOLUME, Kinds.BACKUP);
 
     public Change plan(Address address, ResourceState stored) {
         Optional<Directives.Removal> removal = inputs.directives().removals().stream()
@@ -40,15 +48,48 @@ public record Removals(PlanInputs inputs) {
                 new Change.Forget(address, "its name now belongs to another resource: " + cause);
             case Observed.Unreachable _
             when isLeftOnLostHost(address, stored) -> new Change.Forget(address, "its host is given up with -lost");
-            case Observed.Unreachable(String cause, var _) ->
-                inputs.options().forgetUnreachable()
-                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
-                        : new Change.Delete(
-                                address,
-                                stored.spec(),
-                                deleteReason + "; it is currently unreachable: " + cause
-                                        + " (use -forget-unreachable to remove it from the state without destroying it)");
+            case Observed.Unreachable(String cause, var _) -> planUnreachable(address, stored, deleteReason, cause);
         };
+    }
+
+    private Change planUnreachable(Address address, ResourceState stored, String deleteReason, String cause) {
+        if (inputs.options().forgetUnreachable()) {
+            return new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause);
+        }
+        Set<Address> hosts = OnHosts.hostsOf(inputs.types().of(address), address, stored.spec());
+        if (hosts.size() == 1 && !NEVER_LEFT_BEHIND.contains(address.kind())) {
+            Address host = hosts.iterator().next();
+            if (isSilentServerThatLeaves(host) && !holdsVolume(host)) {
+                return new Change.Forget(
+                        address,
+                        host.label() + " leaves the topology and does not answer, so it stays on that server, as with "
+                                + Command.quote(PlanOptions.lostOption(host)));
+            }
+        }
+        return new Change.Delete(
+                address,
+                stored.spec(),
+                deleteReason + "; it is currently unreachable: " + cause
+                        + " (use -forget-unreachable to remove it from the state without destroying it)");
+    }
+
+    /** A forgotten engine gives up the volumes of its host, which only a flag may do. */
+    private boolean holdsVolume(Address host) {
+        return inputs.state().resources().keySet().stream()
+                .filter(address -> address.is(Kinds.VOLUME))
+                .anyMatch(volume -> OnHosts.hostsOf(inputs.types().of(volume), volume, inputs.storedSpec(volume))
+                        .contains(host));
+    }
+
+    /** The machine of a {@code generic} host outlives its block, and keeps whatever skep could not remove from it. */
+    private boolean isSilentServerThatLeaves(Address host) {
+        return !inputs.options().isDestroy()
+                && inputs.desired(host).isEmpty()
+                && inputs.stored(host)
+                        .filter(stored -> HostOutputs.of(stored.spec()).isGeneric())
+                        .isPresent()
+                && Silence.reason(inputs.observed().getOrDefault(host, new Observed.Absent()))
+                        .isPresent();
     }
 
     /**

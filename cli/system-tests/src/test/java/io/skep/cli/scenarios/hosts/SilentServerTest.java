@@ -60,6 +60,31 @@ class SilentServerTest extends ProviderVmsFixture {
                 .doesNotContain("-replace=host.");
     }
 
+    @Test
+    void the_plan_that_removes_it_says_what_stays_there() throws IOException {
+        world.takeDown("bravo");
+        Files.delete(directory.resolve("bravo.hcl"));
+
+        assertThat(apply())
+                .contains("engine.bravo will be removed from the state", "as with -lost=bravo", "lost-host-may-run")
+                .doesNotContain("-forget-unreachable");
+    }
+
+    @Test
+    void nothing_of_it_is_forgotten_while_its_volume_is_not_given_up() throws IOException {
+        Files.writeString(directory.resolve("db.hcl"), "volume \"db\" { host = host.bravo }\n");
+        apply();
+        world.takeDown("bravo");
+        Files.delete(directory.resolve("bravo.hcl"));
+        Files.writeString(directory.resolve("db.hcl"), "volume \"db\" { host = host.alpha }\n");
+
+        RunResult result = run("apply", "-auto-approve");
+
+        assertThat(result.exit()).isNotZero();
+        assertThat(result.out() + result.err()).contains("-lost=bravo");
+        assertThat(succeed("state", "list")).contains("engine.bravo");
+    }
+
     private void declareHost(String name, String role) throws IOException {
         String address = world.machines().all().stream()
                 .filter(machine -> machine.tag().name().equals(name))
