@@ -190,10 +190,13 @@ public final class PlacementWarnings implements PlanCheck {
 
     /**
      * Replaces the warning's hint where it does not apply. The default hint assumes that skep
-     * manages the service, and that the service's node stays in the swarm.
+     * manages the service, and that the service's node answers and stays in the swarm.
      */
     private static Diagnostic withFittingHint(Diagnostic warning, ServiceForecast forecast, ServiceImpact impact) {
-        if (!forecast.releasedHolders().isEmpty()) {
+        if (!forecast.silentHolders().isEmpty()) {
+            return warning.withHint("The data cannot be copied while there is no answer from "
+                    + names(forecast.silentHolders()) + ". If the service cannot do without it, do not apply yet.");
+        } else if (!forecast.releasedHolders().isEmpty()) {
             return warning.withHint(
                     "If the service has data on that server, copy it to the service's next node first.");
         }

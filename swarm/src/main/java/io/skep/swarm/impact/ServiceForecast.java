@@ -215,6 +215,14 @@ final class ServiceForecast {
                 .toList();
     }
 
+    /** Returns the nodes that may hold the service's data, if none of their hosts answers. Otherwise returns none. */
+    List<PlannedNode> silentHolders() {
+        boolean areAllSilent = holders.stream()
+                .allMatch(node ->
+                        swarm.context().silentHosts().contains(node.address().host()));
+        return areAllSilent ? holders : List.of();
+    }
+
     /**
      * Returns whether the service is constrained to the hostname of a {@linkplain #releasedHolders
      * released} server, and to no remaining node's. The released server keeps its name, so a

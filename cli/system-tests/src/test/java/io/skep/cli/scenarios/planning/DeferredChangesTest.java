@@ -69,7 +69,7 @@ class DeferredChangesTest extends SilentHostFixture {
         edit("# web", "host = host.c\n mount { source = \"cache\"  target = \"/cache\" }");
         applyAndSilence();
         edit("host = host.c", "host = host.a");
-        apply(0);
+        assertThat(apply(0)).contains("The data cannot be copied").doesNotContain("copy the data first");
         edit(manager("c"), "");
 
         assertThat(apply(0, "-lost=c")).doesNotContain("service.web", "local-data-left-behind");
