@@ -13,6 +13,7 @@ import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.model.NodeDocument;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,6 +36,9 @@ final class GossipFence {
 
     private static final String RULE =
             "-p tcp ! --syn -m multiport --ports 7946 -m comment --comment skep-fence -j DROP";
+
+    /** Linux keeps a half-open connection for 63 seconds. Until then, a retransmission can complete it. */
+    private static final Duration HALF_OPEN_LIFETIME = Duration.ofSeconds(70);
 
     private final ApplyContext context;
     private final String ip;
@@ -91,6 +95,20 @@ final class GossipFence {
     private void raiseOn(Address host, NodeView node) throws RemoteException, InterruptedException {
         editLabels(node, labels -> labels.put(LABEL_PREFIX + ip, "true"));
         addRule(host);
+    }
+
+    /**
+     * Lifts the fence for a host that has left its swarm, once the gossip that it sent before has expired. Its kernel still
+     * retransmits that gossip, from which the other nodes would conclude that the old node has replaced the new one.
+     */
+    void liftForJoin() throws RemoteException, InterruptedException {
+        if (Managers.execute(context, EngineApi::nodes).stream()
+                .anyMatch(node -> droppedBy(node).contains(ip))) {
+            context.progress("note: waiting " + HALF_OPEN_LIFETIME.toSeconds() + " seconds for the old gossip of " + ip
+                    + " to expire");
+            context.sleep(HALF_OPEN_LIFETIME);
+            lift();
+        }
     }
 
     /** Removes the rule from every node that has it. Changes nothing if there is no fence for this address. */

@@ -151,10 +151,10 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
         String availability = NodeSpec.of(context.resolve(spec)).availability().get();
+        // The host is in no swarm by now, so it has no old tasks to hide.
+        new GossipFence(context, addresses.advertise()).liftForJoin();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
-        // The host is in no swarm by now, so it has no old tasks to hide.
-        new GossipFence(context, addresses.advertise()).lift();
         fitNetworks(context, engine, parameters.swarm(), addresses.overlayAddress());
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));

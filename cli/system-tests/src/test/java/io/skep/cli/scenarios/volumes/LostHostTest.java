@@ -117,6 +117,20 @@ class LostHostTest extends FleetFixture {
     }
 
     @Test
+    void a_fenced_host_rejoins_only_after_its_old_gossip_has_expired() throws IOException {
+        loseBravoAndChooseCharlie();
+        edit(HOST.formatted("bravo"), HOST.formatted("bravo").replace("swarm { role = \"manager\" }", "# no node"));
+        unwrappedOutput(6, "apply", "-auto-approve", "-lost=bravo");
+        world.bringBack("bravo");
+        edit("# no node", "swarm { role = \"manager\" }");
+
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).containsOnlyOnce("for the old gossip");
+
+        assertThat(rulesOf("alpha")).isEmpty();
+        assertNoChanges();
+    }
+
+    @Test
     void approval_alone_gives_up_nothing() throws IOException {
         loseBravoAndChooseCharlie();
 
