@@ -116,7 +116,7 @@ public final class VolumesAroundHosts implements OrderRule {
                     ordered &= graph.prefer(step, leading.get(index));
                 }
             }
-            if (!ordered) {
+            if (!ordered && !isStuckOnSilentHost(context, volume)) {
                 errors.add(Diagnostic.error(
                                 "Volume cannot be moved in this plan",
                                 context.describe(volume)
@@ -139,6 +139,16 @@ public final class VolumesAroundHosts implements OrderRule {
                 graph.steps(resource).forEach(earlier -> graph.prefer(step, earlier));
             }
         }
+    }
+
+    /** {@link VolumeChecks} refuses such a move and names its real cause. */
+    private static boolean isStuckOnSilentHost(PlanContext context, Address volume) {
+        return context.change(volume) instanceof Change.Update
+                && !VolumeRoutes.isLost(context, volume)
+                && LocalVolumeSpec.before(context, volume)
+                        .filter(before -> before.status() == LocalVolumeSpec.Status.UNREACHABLE)
+                        .filter(before -> VolumeRoutes.leaves(context, before.hostAddress()))
+                        .isPresent();
     }
 
     /**

@@ -22,7 +22,7 @@ class SilentServerTest extends ProviderVmsFixture {
               }
             }
             resource "fake_vm" "all" {
-              for_each = toset(["alpha", "bravo"])
+              for_each = toset(["alpha", "bravo", "spare"])
               name     = each.key
               image    = "one"
               memory   = 1
@@ -85,19 +85,33 @@ class SilentServerTest extends ProviderVmsFixture {
         assertThat(succeed("state", "list")).contains("engine.bravo");
     }
 
+    @Test
+    void a_new_address_without_the_flag_is_one_error() throws IOException {
+        Files.writeString(directory.resolve("db.hcl"), "volume \"db\" { host = host.bravo }\n");
+        apply();
+        world.takeDown("bravo");
+        Files.writeString(directory.resolve("bravo.hcl"), hostBlock("bravo", "spare", "worker"));
+
+        assertThat(refusal()).containsOnlyOnce("Error: ").contains("-lost=bravo");
+    }
+
     private void declareHost(String name, String role) throws IOException {
+        Files.writeString(directory.resolve(name + ".hcl"), hostBlock(name, name, role));
+    }
+
+    private String hostBlock(String name, String server, String role) {
         String address = world.machines().all().stream()
-                .filter(machine -> machine.tag().name().equals(name))
+                .filter(machine -> machine.tag().name().equals(server))
                 .findFirst()
                 .orElseThrow()
                 .address();
-        Files.writeString(directory.resolve(name + ".hcl"), """
+        return """
                 host "%s" {
                   driver "generic" { address = "%s" }
                   engine {}
                   swarm { role = "%s" }
                 }
-                """.formatted(name, address, role));
+                """.formatted(name, address, role);
     }
 
     private String status() {
