@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -48,10 +47,6 @@ class RandomRealRunsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @DisabledIfSystemProperty(
-            named = "skep.scenario",
-            matches = ".+",
-            disabledReason = "the other test replays the file")
     void work_goes_on_beside_a_silent_host(long seed) throws Exception {
         run(seed, OutageScenarios.forLab(seed, Integer.getInteger("skep.edits", EDITS_PER_OUTAGE)));
     }

@@ -87,6 +87,9 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry(
                     "volume.backup.service",
                     List.of("\"alpha\"\ncommand = [\"sync\"]", "\"beta\"\ncommand = [\"sync\"]")),
+            Map.entry(
+                    "volume.backup.load",
+                    List.of("[\"alpha\"]\ncommand = [\"sync\"]", "[\"beta\"]\ncommand = [\"sync\"]")),
             Map.entry("swarm.upgrade.canary", List.of("[\"one\"]", "[\"two\"]")),
             Map.entry("swarm.cert_expiry", List.of("\"2h\"", "\"3h\"")),
             Map.entry("swarm.default_addr_pool", List.of("[\"10.60.0.0/16\"]", "[\"10.61.0.0/16\"]")),

@@ -256,7 +256,7 @@ class WayBackTest extends FleetFixture {
     @Test
     void a_shorter_keep_lists_the_snapshots_that_it_dooms() throws IOException {
         apply(BACKED_UP);
-        writeSnapshots(snapshot(1, "shop", "db"), snapshot(2, "shop", "db"), snapshot(3, "shop", "db"));
+        writeSnapshots(snapshotOfSeries(1), snapshotOfSeries(2), snapshotOfSeries(3));
 
         writeTopology(BACKED_UP.replace("daily = 7", "daily = 2"));
         assertThat(run(0, "plan -out=next.plan"))
@@ -336,6 +336,12 @@ class WayBackTest extends FleetFixture {
     private static String snapshot(int day, String topology, String volume) {
         return """
                 {"id":"%08d","time":"2020-01-0%dT00:00:00Z","hostname":"%s","tags":["%s"],"paths":["/v/_data"]}""".formatted(day, day, topology, volume);
+    }
+
+    /** Retention works within the series of the volume's copy, so these snapshots have that tag, as a timer's do. */
+    private String snapshotOfSeries(int day) {
+        String series = world.file("b", SimulatedVolumes.seriesFile("db")).orElseThrow();
+        return snapshot(day, "shop", "db").replace("[\"db\"]", "[\"db\",\"series:" + series + "\"]");
     }
 
     private void writeSnapshots(String... snapshots) {
