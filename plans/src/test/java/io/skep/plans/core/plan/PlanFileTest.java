@@ -140,11 +140,11 @@ class PlanFileTest {
     @Test
     void rejects_a_plan_from_a_newer_version() throws Exception {
         PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
-        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 6", "\"format_version\" : 7"));
+        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 7", "\"format_version\" : 8"));
 
         assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("newer skep (format 7");
+                .hasMessageContaining("newer skep (format 8");
     }
 
     @Test
