@@ -93,9 +93,13 @@ public record ChangeSetting(
 
     @Override
     public String title() {
-        String subject = kind().read(address, spec).subject().orElse(address.name());
-        return (remove ? "Undo " : isCommand() ? "Run " : "Configure ") + address.kind() + " " + subject + " on "
+        return (remove ? "Undo " : isCommand() ? "Run " : "Configure ") + address.kind() + " " + subject() + " on "
                 + target().label();
+    }
+
+    /** Returns the name of what the setting manages, such as a path or a unit. */
+    public String subject() {
+        return kind().read(address, spec).subject().orElse(address.name());
     }
 
     private SettingKind kind() {

@@ -34,6 +34,14 @@ public final class ServiceWarnings {
             "Write a reference, such as `stack.shop.services.web`, or the service's full name, such as"
                     + " `shop_web`. If the services share an alias on purpose, accept this warning.");
 
+    public static final WarningType UPSTREAM_NAME_PUBLIC = WarningType.hazard(
+            Risk.EXPOSURE,
+            "upstream-name-public",
+            "A service is named like a top-level domain",
+            "A proxy finds a service's tasks under `tasks.NAME`. While the service has no task, Docker asks public DNS for"
+                    + " that name. If `NAME` is a top-level domain, such as `app` or `shop`, requests could reach a stranger.",
+            "Rename the service. A name with a dash or an underscore is safe, and so is every service of a stack.");
+
     public static final WarningType PUBLIC_PORT_CLOSED = WarningType.hazard(
             Risk.OUTAGE,
             "public-port-closed",

@@ -36,6 +36,7 @@ import java.util.Optional;
  * @param providerUpdates the resources that a provider changes in place, with effects that skep cannot know
  * @param hiddenImages the hosts whose engine may no longer see its existing images after the change
  * @param closedPorts the ports in use that a firewall change closes
+ * @param units the units that host settings stop or restart
  * @param waysBack where the data of each removed or replaced volume can be recovered from
  * @param doomedSnapshots the snapshots that the next backup removes, because the plan shortens {@code keep}
  */
@@ -54,6 +55,7 @@ public record PlanImpact(
         List<Address> providerUpdates,
         List<Address> hiddenImages,
         List<ClosedPorts> closedPorts,
+        List<InterruptedUnit> units,
         List<WayBack> waysBack,
         List<DoomedSnapshots> doomedSnapshots) {
 
@@ -93,6 +95,7 @@ public record PlanImpact(
                 List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)),
                 List.copyOf(effects.subjects(Effect.HidesData.class)),
                 ClosedPorts.fromStored(plan.metadata().forecasts(), effects),
+                InterruptedUnit.of(index),
                 WayBack.of(index),
                 doomed);
     }
@@ -159,6 +162,7 @@ public record PlanImpact(
                 && providerUpdates.isEmpty()
                 && hiddenImages.isEmpty()
                 && closedPorts.isEmpty()
+                && units.isEmpty()
                 && doomedSnapshots.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }

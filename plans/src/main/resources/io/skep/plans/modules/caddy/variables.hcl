@@ -38,7 +38,7 @@ variable "sites" {
 
   validation {
     condition     = length(var.sites) > 0 || var.caddyfile != ""
-    error_message = "Caddy has nothing to serve. Set sites, such as { \"app.example.org\" = { service = service.app, port = 8080 } }."
+    error_message = "Caddy has nothing to serve. Set sites, such as { \"app.example.org\" = { service = service.web, port = 8080 } }."
   }
 }
 

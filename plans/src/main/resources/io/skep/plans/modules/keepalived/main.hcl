@@ -70,9 +70,10 @@ unit "keepalived" {
   hosts    = [each.value]
   name     = "${local.name}.service"
 
+  # A plan's impact quotes the description, and so names an address that stops answering.
   content = <<-EOT
     [Unit]
-    Description=Floating address ${var.address}
+    Description=Floating address ${join(", ", concat([var.address], sort(var.extra_addresses)))}
     Wants=network-online.target
     # At a shutdown, the address moves before the proxy stops.
     After=network-online.target docker.service haproxy.service

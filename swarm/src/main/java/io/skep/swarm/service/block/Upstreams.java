@@ -109,6 +109,15 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
     }
 
     private void checkName(Resource client, String purpose, String name) {
+        if (TopLevelDomains.contains(name)) {
+            diagnostics.add(ServiceWarnings.UPSTREAM_NAME_PUBLIC
+                    .about(
+                            client.address(),
+                            "While " + ValuePrinter.quote(name) + " has no task, requests for " + purpose
+                                    + " may go to the owner of the public domain tasks." + name + ".")
+                    .withHint("Give the service a name with a dash or an underscore, such as "
+                            + ValuePrinter.quote(name + "-server") + "."));
+        }
         Collection<Resource> all = ServiceBlock.services(resources).values();
         List<Resource> reachable = all.stream()
                 .filter(other -> answersTo(other, name, sharedNetworks(client, other)))

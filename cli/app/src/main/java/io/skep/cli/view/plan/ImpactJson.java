@@ -1,6 +1,7 @@
 package io.skep.cli.view.plan;
 
 import io.skep.cli.impact.HostReboot;
+import io.skep.cli.impact.InterruptedUnit;
 import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.QuorumMargin;
@@ -70,6 +71,10 @@ public final class ImpactJson {
                                 .map(closed -> closedPorts(closed).map())
                                 .toList())
                 .withIf(
+                        !impact.units().isEmpty(),
+                        "units",
+                        impact.units().stream().map(unit -> unit(unit).map()).toList())
+                .withIf(
                         !impact.replacedData().isEmpty(),
                         "replaced_data",
                         impact.replacedData().stream().map(Address::toString).toList())
@@ -88,6 +93,13 @@ public final class ImpactJson {
                 .with("address", reboot.host().toString())
                 .with("certain", reboot.certain())
                 .with("engine_restarts", reboot.restarts());
+    }
+
+    private static JsonWriter.Fields unit(InterruptedUnit unit) {
+        return JsonWriter.object()
+                .with("address", unit.host().toString())
+                .with("name", unit.name())
+                .with("effect", unit.stops() ? "stop" : "restart");
     }
 
     private static JsonWriter.Fields causes(PlanImpact impact) {

@@ -123,6 +123,7 @@ public final class ImpactView {
                         "Engines whose images may be hidden",
                         addresses(impact.hiddenImages(), "the files stay; undo the change to see them again")),
                 Topic.warning("Ports in use that a firewall closes", HostImpactView.closedPorts(impact.closedPorts())),
+                Topic.plain("Units that may restart or stop", restarts.units()),
                 Topic.plain("Volumes that move", movedVolumes(impact)),
                 Topic.warning(
                         "Volumes restored from a backup, without what was written since", restoredVolumes(impact)),

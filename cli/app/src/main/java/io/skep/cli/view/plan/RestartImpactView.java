@@ -1,6 +1,7 @@
 package io.skep.cli.view.plan;
 
 import io.skep.cli.impact.HostReboot;
+import io.skep.cli.impact.InterruptedUnit;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.view.plan.ImpactView.Item;
 import io.skep.plans.resource.Address;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Lists the hosts that reboot, and the engines that restart without a drain. */
+/** Lists the hosts that reboot, the engines that restart without a drain, and the other units that are interrupted. */
 record RestartImpactView(PlanImpact impact) {
 
     /** What the hosts of one line have in common. A cause can quote an option from the topology, so it is no part of the note. */
@@ -48,6 +49,27 @@ record RestartImpactView(PlanImpact impact) {
                 .toList();
         return items(
                 hosts, host -> new Group(impact.restartCauses().getOrDefault(host.toString(), ""), /* note= */ ""));
+    }
+
+    List<Item> units() {
+        Map<Group, List<Address>> groups = new LinkedHashMap<>();
+        for (InterruptedUnit unit : impact.units()) {
+            Group group = new Group(describe(unit), unit.stops() ? "stop" : "restart");
+            groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(unit.host());
+        }
+        List<Item> items = new ArrayList<>();
+        groups.forEach((group, hosts) -> AddressList.lines(hosts)
+                .forEach(line -> items.add(new Item(line + ": " + group.cause(), group.note()))));
+        return items;
+    }
+
+    private static String describe(InterruptedUnit unit) {
+        if (unit.description().isEmpty()) {
+            return unit.name();
+        } else if (unit.newDescription().isEmpty()) {
+            return "%s, \"%s\"".formatted(unit.name(), unit.description());
+        }
+        return "%s, no longer \"%s\" but \"%s\"".formatted(unit.name(), unit.description(), unit.newDescription());
     }
 
     private String rebootNote(Address host) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests what {@code skep/caddy} plans. {@code HttpsExampleTest} and {@code NewestCaddyTest} run it with Caddy. */
 class CaddyModuleTest {
 
-    private static final String SITE = "\"app.example.org\" = { service = \"app\", port = 8080 }";
+    private static final String SITE = "\"app.example.org\" = { service = \"api\", port = 8080 }";
 
     private Fleet fleet;
 
@@ -22,7 +22,7 @@ class CaddyModuleTest {
     void applyOneSite(@TempDir Path directory) throws IOException {
         fleet = new Fleet(directory, """
             network "web" {}
-            service "app" {
+            service "api" {
               image = "app:1"
               network {
                 source  = network.web
@@ -92,7 +92,7 @@ class CaddyModuleTest {
                 .doesNotContain("dynamic");
 
         fleet.edit("read_timeout", "keepalive");
-        assertThat(appliedCaddyfile()).contains("dynamic a tasks.app. 8080").doesNotContain("keepalive off");
+        assertThat(appliedCaddyfile()).contains("dynamic a tasks.api. 8080").doesNotContain("keepalive off");
 
         fleet.edit("http {\\nkeepalive 1m", "fastcgi {\\nsplit .php");
         assertThat(appliedCaddyfile()).containsOnlyOnce("transport ").contains("fastcgi { split .php }");
@@ -125,7 +125,7 @@ class CaddyModuleTest {
     void wrong_values_and_caddyfile_syntax_in_plain_values_are_refused() throws IOException {
         assertRefused("app.example.org", "app.example.org { respond hi }", "must be one domain");
         assertRefused("app.example.org", "{$HOME}", "must be one domain");
-        assertRefused("= \"app\",", "= \"app:8080\",", "a service's name in the swarm");
+        assertRefused("= \"api\",", "= \"app:8080\",", "a service's name in the swarm");
         assertRefused("8080", "80.5", "whole number from 1 to 65535");
         assertRefused("{ " + SITE + " }", "{}  ", "nothing to serve");
         assertRefused("[network.web]", "[\"web\"]", "references without quotes");

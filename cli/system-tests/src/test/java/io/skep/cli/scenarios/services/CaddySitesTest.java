@@ -69,11 +69,11 @@ class CaddySitesTest {
 
     @Test
     void a_service_block_with_a_secret_leaves_the_caddyfile_readable() throws IOException {
-        fleet.edit(SHOP, "service.app");
+        fleet.edit(SHOP, "service.api");
         Files.writeString(directory.resolve("token"), "hidden-token");
         Files.writeString(directory.resolve("app.hcl"), """
             network "web" {}
-            service "app" {
+            service "api" {
               image    = "app:1"
               networks = [network.web]
               env      = { TOKEN = sensitive(file("token")) }
@@ -81,8 +81,22 @@ class CaddySitesTest {
             """);
 
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
-                .contains("+ reverse_proxy tasks.app.:80")
+                .contains("+ reverse_proxy tasks.api.:80")
                 .doesNotContain("hidden-token", "Warning");
+    }
+
+    @Test
+    void a_service_that_is_named_like_a_top_level_domain_is_a_hazard() throws IOException {
+        fleet.edit(SHOP, "service.app");
+        Files.writeString(directory.resolve("app.hcl"), """
+            network "web" {}
+            service "app" {
+              image    = "app:1"
+              networks = [network.web]
+            }
+            """);
+
+        assertRaised(ServiceWarnings.UPSTREAM_NAME_PUBLIC, fleet.runSuccessfully("plan"));
     }
 
     @Test

@@ -79,6 +79,20 @@ class KeepalivedModuleTest extends FleetFixture {
     }
 
     @Test
+    void the_impact_names_an_address_that_stops_answering() throws IOException {
+        writeModule(PAIR, ADDRESS);
+        assertThat(apply()).doesNotContain("Units that");
+
+        writeModule(PAIR, "address = \"192.0.2.11\"");
+        assertThat(apply())
+                .containsOnlyOnce("no longer \"Floating address 192.0.2.10\" but \"Floating address 192.0.2.11\"");
+
+        writeTopology(HOSTS);
+        assertThat(apply())
+                .containsSubsequence("Units that", "keepalived-80.service, \"Floating address 192.0.2.11\"", "(stop)");
+    }
+
+    @Test
     void two_calls_share_their_hosts() throws IOException {
         writeModule(PAIR, """
                 count     = 2
