@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
@@ -27,9 +28,12 @@ import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resolves a service's image to a digest during planning, so that the plan names the exact image. It also checks that
@@ -120,6 +124,12 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         }
         return switch (Registry.lookUp(manager, image, auth(image, diagnostics))) {
             case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
+                Optional<ImageName> earlier =
+                        !isMissing && replacesImage(observed, image) ? earlierImage(manager, image) : Optional.empty();
+                if (earlier.isPresent()) {
+                    diagnostics.add(earlierDigestWarning(image, reason));
+                    yield new PinnedSpec(pinTo(earlier.get()).overrides(), diagnostics);
+                }
                 MissingImage missing = new MissingImage(image, ServiceSpec.of(desired.spec()));
                 if (isMissing
                         && replacesImage(observed, image)
@@ -143,6 +153,42 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
             }
         };
+    }
+
+    /**
+     * Returns a tag with the digest that the service last had for it, if the swarm remembers one. Nodes pull by digest, so
+     * without the registry they find an earlier release only under its digest.
+     */
+    private Optional<ImageName> earlierImage(EngineReader manager, ImageName tag) throws InterruptedException {
+        try {
+            Optional<SwarmService> service = SwarmService.named(manager, ObjectNames.dockerName(desired.address()));
+            if (service.isEmpty()) {
+                return Optional.empty();
+            }
+            Stream<String> newestFirst = SwarmTask.ofService(
+                            manager, service.get().id())
+                    .stream()
+                    .sorted(Comparator.comparing(
+                            task -> task.createdAt().orElse(Instant.EPOCH), Comparator.reverseOrder()))
+                    .map(task -> task.template().image());
+            return Stream.concat(Stream.of(service.get().previousImage()), newestFirst)
+                    .map(ImageName::new)
+                    .filter(image -> image.withoutDigest().equals(tag))
+                    .findFirst()
+                    .filter(ImageName::hasDigest);
+        } catch (RemoteException e) {
+            // The plan then warns that the image has no digest.
+            return Optional.empty();
+        }
+    }
+
+    private Diagnostic earlierDigestWarning(ImageName image, String reason) {
+        return ServiceWarnings.IMAGE_NOT_RESOLVED
+                .about(
+                        desired.address(),
+                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
+                                + ". The service returns to the digest that it last had for that tag.")
+                .withHint("Until the registry answers, tasks start only on nodes that still have that image.");
     }
 
     /** Returns whether the service exists and runs another image than this one, apart from the digest. */

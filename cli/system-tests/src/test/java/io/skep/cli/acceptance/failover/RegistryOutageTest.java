@@ -214,6 +214,18 @@ class RegistryOutageTest {
                 .contains("RELEASE=2");
     }
 
+    @Test
+    @Order(6)
+    void the_previous_release_returns_without_the_registry() throws Exception {
+        example.edit("cms:2", "cms:1");
+
+        String output = skep.run("apply", "-auto-approve").text();
+
+        assertThat(on("m", "docker exec $(docker ps --quiet --filter name=cms) env"))
+                .as(output)
+                .contains("RELEASE=1");
+    }
+
     private static String apply() throws InterruptedException {
         return skep.succeed("apply", "-auto-approve");
     }

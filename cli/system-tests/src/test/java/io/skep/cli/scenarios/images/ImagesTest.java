@@ -8,6 +8,7 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -63,6 +64,23 @@ class ImagesTest extends FleetFixture {
 
         assertThat(deployedImage()).isEqualTo(IMAGE);
         assertThat(unwrappedOutput(0, "plan", "-detailed-exitcode")).doesNotContain("Cannot resolve image");
+    }
+
+    @Test
+    void an_earlier_tag_gets_its_digest_back_if_the_registry_cannot_tell_it() throws IOException {
+        world.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/amd64");
+        succeed("apply", "-auto-approve");
+        for (String release : List.of("-next", "-last")) {
+            writeTopology(FLEET + SERVICE.replace(IMAGE, IMAGE + release));
+            succeed("apply", "-auto-approve");
+        }
+        world.engine("m").registry().denyImage(IMAGE, "the token has expired");
+        writeTopology(FLEET + SERVICE);
+
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).contains("the digest that it last had");
+
+        assertThat(deployedImage()).isEqualTo(IMAGE + "@" + FIRST_DIGEST);
+        assertNoChanges();
     }
 
     @Test
