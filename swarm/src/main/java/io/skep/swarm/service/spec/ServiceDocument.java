@@ -222,6 +222,14 @@ public final class ServiceDocument {
                                 .nanos("monitor", "Monitor")
                                 .text("order", "Order")
                                 .decimal("max_failure_ratio", "MaxFailureRatio"));
+        // The engine omits periods of zero. With them, an unchanged spec would be sent again, and disturb a rollout
+        // that still runs.
+        for (String period : List.of("Delay", "Monitor")) {
+            if (service.path(field) instanceof ObjectNode rollout
+                    && rollout.path(period).asLong(0) == 0) {
+                rollout.remove(period);
+            }
+        }
     }
 
     private static ObservedValues readRollout(JsonNode document, Entries reference) {

@@ -331,6 +331,16 @@ class ServiceDocumentTest {
     }
 
     @Test
+    void omits_a_rollouts_periods_of_zero_as_the_engine_does() {
+        Entries atOnce = update().with("delay", Values.text("0s")).with("monitor", Values.text("0s"));
+
+        ObjectNode document = patch(patch(EngineJson.object(), REDIS_SPEC), REDIS_SPEC.with("update", atOnce));
+
+        assertThat(document.path("UpdateConfig").propertyNames())
+                .containsExactlyInAnyOrder("Parallelism", "FailureAction", "Order", "MaxFailureRatio");
+    }
+
+    @Test
     void removes_fields_deleted_from_the_spec() {
         ObjectNode current = patch(EngineJson.object(), REDIS_SPEC.with("user", Values.text("redis")));
         Entries removed = RemovedFields.of(List.of(
