@@ -256,7 +256,11 @@ service "proxy" {
     start_period = "1m"
   }
 
-  update { failure_action = "rollback" }
+  # Without a delay, Swarm may stop the next proxy before it notices that the first has failed.
+  update {
+    delay          = local.has_peers ? "3s" : "0s"
+    failure_action = "rollback"
+  }
 
   depends_on = [service.reload]
 }

@@ -47,6 +47,8 @@ class RehearsalOnLabTest {
                 retries  = 3
               }
               update {
+                # Without a delay, Swarm may stop the second task before it notices that the first has failed.
+                delay          = "5s"
                 monitor        = "1s"
                 failure_action = "rollback"
               }
