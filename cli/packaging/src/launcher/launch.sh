@@ -25,7 +25,7 @@ skep_cache=$skep_installation/cache/$skep_cache.aot
 [ -r "$skep_cache" ] || skep_cache=
 
 # Only the optimizing compiler uses the processor's instructions for ciphers and digests. Commands that can send much data
-# get it for those classes: no other method reaches its thresholds. See docs/decisions/start-up.md.
+# get it for those classes: no other method reaches its thresholds. See docs/decisions/language.md.
 skep_compiler=-XX:TieredStopAtLevel=1
 case " $* " in
 *' apply '* | *' rehearse '* | *' scp '* | *' volume '* | *' swarm '* | *' bundle '*)

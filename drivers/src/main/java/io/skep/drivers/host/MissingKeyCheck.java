@@ -74,7 +74,7 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         } else if (missingGeneratedKey.isPresent() && willRemain(host, change)) {
             throw new UserError("Cannot log in to " + host.address() + ": "
                     + GeneratedKeys.missingKeyMessage(missingGeneratedKey.get())
-                    + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
+                    + ". Nothing was changed. If the key is lost, see docs/guides/state.md.");
         }
     }
 

@@ -1,4 +1,4 @@
-/** The driver that provisions hosts through Docker Machine plugins. See docs/drivers/machine-plugins.md. */
+/** The driver that provisions hosts through Docker Machine plugins. See docs/drivers/other-clouds.md. */
 @NullMarked
 package io.skep.drivers.machine;
 

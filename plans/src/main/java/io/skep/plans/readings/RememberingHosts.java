@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  *
  * <p>A connection clears its host's readings when it runs something that may change the host. For changes made any
  * other way, the executor calls {@link #forgetReadings}.
- * docs/decisions/reading-hosts.md has the rules and their reasons.
+ * docs/decisions/hosts.md has the rules and their reasons.
  */
 public final class RememberingHosts implements Hosts {
 

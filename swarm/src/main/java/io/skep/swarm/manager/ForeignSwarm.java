@@ -23,7 +23,7 @@ public final class ForeignSwarm {
     private static final String ADD_STACK =
             "in its directory, run `skep init -compose=FILE -site=DOMAIN=SERVICE:PORT`, and apply there.";
     private static final String SHARE_STATE =
-            "share the state that is there: add a backend to the topology, and migrate that state to it (docs/guides/teams.md).";
+            "share the state that is there: add a backend to the topology, and migrate that state to it (docs/guides/state.md).";
 
     private ForeignSwarm() {}
 

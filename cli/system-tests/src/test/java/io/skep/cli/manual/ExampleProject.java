@@ -84,7 +84,7 @@ final class ExampleProject implements AutoCloseable {
                 : skep(words.subList(1, words.size()), TERMINAL, TypedYes::new);
     }
 
-    /** Runs one line of a page's hidden steps. {@code docs/development/manual.md} lists them. */
+    /** Runs one line of a page's hidden steps. {@code docs/development/README.md} lists them. */
     void runHidden(String step) throws IOException, InterruptedException {
         List<String> words = ShellWords.split(step).orElseThrow();
         switch (words.getFirst()) {

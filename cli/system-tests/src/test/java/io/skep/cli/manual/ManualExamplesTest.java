@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the examples of the README and the manual on simulated hosts, and compares the output that they show. See
- * {@code docs/development/manual.md}.
+ * {@code docs/development/README.md}.
  */
 class ManualExamplesTest {
     private static final boolean REWRITES_PAGES = "write".equals(System.getProperty("skep.docs"));

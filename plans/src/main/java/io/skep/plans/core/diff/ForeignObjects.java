@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Explains why a resource cannot be created while an object that the state does not have under its address is in the way. */
 public record ForeignObjects(PlanInputs inputs) {
     private static final NextStep FIX_FOREIGN = NextStep.manual(
-            "If another directory or machine has this topology's state, share that state (docs/guides/teams.md)."
+            "If another directory or machine has this topology's state, share that state (docs/guides/state.md)."
                     + " If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores"
                     + " the state. Otherwise, manage it with `skep import` or `skep adopt`, or rename it in the topology.");
 

@@ -221,7 +221,7 @@ final class RegistryClient {
                                 "Cannot verify the TLS certificate of " + link + ": " + e.getMessage(),
                                 e,
                                 NextStep.manual("To trust a private certificate authority, see"
-                                        + " docs/guides/provider-installation.md#private-registries."));
+                                        + " docs/guides/providers.md#private-registries."));
                     }
                     String failure = "Cannot download " + link + ": "
                             + (e instanceof ConnectException ? "the server is unreachable" : e.getMessage()) + ".";

@@ -121,7 +121,7 @@ final class EngineFlags {
                 throw MachineError.failed(
                         "--engine-opt " + option + ": Docker Engine 23.0 and later does not start with " + name
                                 + ". Overlay networks now require swarm mode."
-                                + " Remove the option and see docs/guides/legacy-swarm.md.");
+                                + " Remove the option and see docs/guides/docker-machine.md.");
             }
             if (RESERVED_FLAGS.contains(name)) {
                 throw MachineError.failed("--engine-opt " + option

@@ -165,7 +165,7 @@ class ExpiryTest extends CommandFixture {
     void the_crontab_in_the_guide_finds_skep_where_the_readme_installs_it() throws Exception {
         Path home = Path.of(System.getProperty("skep.home"));
         String prefix = Files.readString(home.resolve("README.md")).replaceFirst("(?s).*?dev install (/\\S+).*", "$1");
-        List<String> crontab = Files.readAllLines(home.resolve("docs/guides/labs.md")).stream()
+        List<String> crontab = Files.readAllLines(home.resolve("docs/guides/command-line.md")).stream()
                 .dropWhile(line -> !line.startsWith("PATH="))
                 .takeWhile(line -> !line.startsWith("```"))
                 .toList();
