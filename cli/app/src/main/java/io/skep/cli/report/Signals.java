@@ -39,6 +39,27 @@ public final class Signals implements AutoCloseable {
         return signals;
     }
 
+    /** Restores a signal's previous handler when it is closed. */
+    public interface Subscription extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Calls an action on a JVM thread whenever the terminal's window changes its size. */
+    public static Subscription onResize(Runnable action) {
+        return subscribe("WINCH", action);
+    }
+
+    /** Calls an action on a JVM thread whenever the process continues, as after Ctrl-Z and {@code fg}. */
+    public static Subscription onContinue(Runnable action) {
+        return subscribe("CONT", action);
+    }
+
+    private static Subscription subscribe(String name, Runnable action) {
+        Object previous = setHandler(name, handlerOf(action));
+        return () -> setHandler(name, previous);
+    }
+
     @Override
     public void close() {
         synchronized (INSTALLED) {
@@ -57,20 +78,24 @@ public final class Signals implements AutoCloseable {
     }
 
     private static void intercept() {
+        Object handler = handlerOf(Signals::dispatch);
+        for (String name : List.of("INT", "TERM")) {
+            ORIGINAL_HANDLERS.put(name, setHandler(name, handler));
+        }
+    }
+
+    private static Object handlerOf(Runnable action) {
         InvocationHandler invocationHandler = (self, method, arguments) -> switch (method.getName()) {
             case "handle" -> {
-                dispatch();
+                action.run();
                 yield null;
             }
             case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
             case "hashCode" -> System.identityHashCode(self);
             default -> "skep's";
         };
-        Object proxy = Proxy.newProxyInstance(
+        return Proxy.newProxyInstance(
                 Signals.class.getClassLoader(), new Class<?>[] {load("SignalHandler")}, invocationHandler);
-        for (String name : List.of("INT", "TERM")) {
-            ORIGINAL_HANDLERS.put(name, setHandler(name, proxy));
-        }
     }
 
     /** Returns the previous handler. */
