@@ -58,6 +58,11 @@ public interface ApplyContext extends ReadContext {
      */
     String stepId();
 
+    /** Returns the planned spec of any resource, whose values may be unknown. It is empty if the topology lacks the resource. */
+    default Entries plannedSpec(Address address) {
+        return Entries.NONE;
+    }
+
     /** Returns the effects that the plan declares for the running step. Outside a step there are none. */
     default List<Effect> declaredEffects() {
         return List.of();

@@ -45,7 +45,6 @@ public record RunHook(Address address, Address hook, String event, String reason
     /** The last argument of the remote shell, by which a simulated host recognizes a hook. */
     public static final String MARKER = "skep-hook";
 
-    private static final int EXIT_TIMED_OUT = 124;
     private static final int MAX_OUTPUT_LINES = 10;
 
     /**
@@ -93,6 +92,7 @@ public record RunHook(Address address, Address hook, String event, String reason
                 }
             }
         };
+        long start = System.nanoTime();
         int exitCode;
         try {
             boolean isRemote = resolved.declaredLocal() instanceof Value.Nothing;
@@ -101,9 +101,12 @@ public record RunHook(Address address, Address hook, String event, String reason
             throw new UserError(hook + " could not be run for " + address.label() + ": " + e.getMessage(), e);
         }
         if (exitCode != 0) {
+            // A command can also exit with the status of a timeout by itself.
+            boolean timedOut = exitCode == LocalProcess.TIMED_OUT
+                    && System.nanoTime() - start >= resolved.timeout().get().toNanos();
             synchronized (lastLines) {
                 throw new UserError(hook
-                        + (exitCode == EXIT_TIMED_OUT
+                        + (timedOut
                                 ? " did not finish within "
                                         + resolved.timeoutText().get()
                                 : " exited with status " + exitCode)

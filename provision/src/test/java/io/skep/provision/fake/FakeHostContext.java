@@ -142,6 +142,12 @@ public final class FakeHostContext implements PreflightContext {
         return text;
     }
 
+    /** Nothing changes in this context, so a resource is planned as it was observed. */
+    @Override
+    public Entries plannedSpec(Address address) {
+        return observed(address) instanceof Observed.Present(Entries values, var _) ? values : Entries.NONE;
+    }
+
     @Override
     public String stepId() {
         return "act-" + stepNumber;

@@ -324,6 +324,9 @@ class RealSettingsTest {
         host.expectRefusal(
                 setting("command", "b", "check", List.of("false"), "run", List.of("sh", "-c", "echo why; exit 7")),
                 "why\n  the command exited with status 7");
+        host.expectRefusal(
+                setting("command", "b", "check", List.of("false"), "run", List.of("sh", "-c", "exit 124")),
+                "the command exited with status 124");
     }
 
     @Tag("lab")

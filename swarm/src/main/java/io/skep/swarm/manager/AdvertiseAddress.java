@@ -5,6 +5,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.HostAddresses;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -39,7 +40,8 @@ public final class AdvertiseAddress {
         if (configured.isPresent()) {
             return HostAddresses.isIpLiteral(configured.get())
                     ? configured.get()
-                    : HostAddresses.read(context, host).resolve(NodeAddresses.ADVERTISE, configured.get());
+                    : HostAddresses.read(context.connectReadOnly(host), host.label())
+                            .resolve(NodeAddresses.ADVERTISE, configured.get());
         }
         String address = defaultAddress(context, host)
                 .orElseThrow(() -> new RemoteException(
@@ -63,7 +65,7 @@ public final class AdvertiseAddress {
             return;
         }
         Backoff backoff = context.backoff(INTERFACE_TIMEOUT, Duration.ofSeconds(2));
-        while (HostAddresses.read(context, host).lacks(awaited.get())) {
+        while (HostAddresses.read(context.connectReadOnly(host), host.label()).lacks(awaited.get())) {
             if (backoff.attempt() == 1) {
                 context.progress("Waiting for the private address " + awaited.get());
             }
@@ -125,7 +127,7 @@ public final class AdvertiseAddress {
         }
         // A configured interface or subnet must still resolve to the advertised address. Without
         // one, it is enough that the host still has that address.
-        HostAddresses current = HostAddresses.read(context, host);
+        HostAddresses current = HostAddresses.read(context.connectReadOnly(host), host.label());
         if (configured.filter(current::isDown).isPresent()) {
             // There is no other address to join with, and the plan must be able to repair the interface.
             return false;
@@ -150,7 +152,7 @@ public final class AdvertiseAddress {
         if (advertised.isEmpty() || expected.equals(Optional.of(advertised))) {
             return false;
         }
-        HostAddresses current = HostAddresses.read(context, host);
+        HostAddresses current = HostAddresses.read(context.connectReadOnly(host), host.label());
         return current.lacks(advertised)
                 && NodeSpec.of(nodeSpec)
                         .advertiseAddr()

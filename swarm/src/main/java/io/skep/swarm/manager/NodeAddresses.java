@@ -2,6 +2,7 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.HostAddresses;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -50,7 +51,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
         if (listen.isEmpty() && dataPath.isEmpty()) {
             return new NodeAddresses(DEFAULT_LISTEN_ADDRESS, advertise, Optional.empty());
         }
-        HostAddresses hostAddresses = HostAddresses.read(context, host);
+        HostAddresses hostAddresses = HostAddresses.read(context.connectReadOnly(host), host.label());
         return new NodeAddresses(
                 listen.isEmpty() ? DEFAULT_LISTEN_ADDRESS : hostAddresses.resolveWithPort(LISTEN, listen.get()),
                 advertise,

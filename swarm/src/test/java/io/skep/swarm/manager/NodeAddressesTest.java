@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.HostAddresses;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -126,7 +127,8 @@ class NodeAddressesTest {
         String advertised = NodeAddresses.of(context, A, Entries.NONE).advertise();
 
         assertThat(advertised).isEqualTo("10.9.0.4");
-        assertThat(HostAddresses.read(context, A).contains(advertised)).isTrue();
+        assertThat(HostAddresses.read(context.connectReadOnly(A), A.label()).contains(advertised))
+                .isTrue();
     }
 
     @Test

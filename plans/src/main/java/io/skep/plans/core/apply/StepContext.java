@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -50,6 +51,13 @@ record StepContext(
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
         return view.context().hosts().connect(host, view.connectionOutputs(host, deferredValues()), this::progress);
+    }
+
+    @Override
+    public Entries plannedSpec(Address address) {
+        return Optional.ofNullable(view.desired().get(address))
+                .map(Resource::spec)
+                .orElse(Entries.NONE);
     }
 
     @Override

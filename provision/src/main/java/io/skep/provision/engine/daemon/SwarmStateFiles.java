@@ -4,12 +4,15 @@ import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.HostAddresses;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.facts.TopologyFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -55,22 +58,38 @@ public final class SwarmStateFiles {
      * which may be the only copy. On any other node the directory is moved aside, so the engine starts outside the
      * swarm and the node rejoins.
      */
-    private static String repair(EngineHost host, String directory, List<String> damaged) {
+    private static String repair(EngineHost host, String directory, List<String> damaged)
+            throws RemoteException, InterruptedException {
         TopologyFacts.SwarmNode node =
                 TopologyFacts.SwarmNode.of(host.context().outputs(host.engine().node()));
         if (!node.isManager() || node.address().isEmpty()) {
             return Command.quoteAll(List.of("mv", directory, directory + "-before-")) + "$(date +%s)";
         }
-        String address = node.address().get();
-        String settings = JsonValues.empty()
-                .put("LocalAddr", address)
-                .put("ListenAddr", "0.0.0.0:2377")
-                .put("AdvertiseAddr", (address.contains(":") ? "[" + address + "]" : address) + ":2377")
-                .toString();
+        String settings = startSettings(host, node.address().get());
         return damaged.stream()
                 .map(path -> path.endsWith(START_SETTINGS)
                         ? Command.quoteAll(List.of("echo", settings)) + " > " + Command.quote(path)
                         : Command.quoteAll(List.of("rm", path)))
                 .collect(Collectors.joining(" && "));
+    }
+
+    /** Returns the addresses with which a manager joined, as the engine stores them. It advertises the port on which it listens. */
+    private static String startSettings(EngineHost host, String advertised)
+            throws RemoteException, InterruptedException {
+        Entries planned = host.context().plannedSpec(host.engine().node());
+        TopologyFacts.SwarmNode spec = TopologyFacts.SwarmNode.of(planned);
+        HostAddresses addresses = HostAddresses.read(host.connection(), host.name());
+        String listen = addresses.resolveWithPort(
+                "listen_addr", spec.listenAddr().known().orElse("0.0.0.0"));
+        String port = listen.substring(listen.lastIndexOf(':') + 1);
+        var settings = JsonValues.empty()
+                .put("LocalAddr", advertised)
+                .put("ListenAddr", listen)
+                .put("AdvertiseAddr", (advertised.contains(":") ? "[" + advertised + "]" : advertised) + ":" + port);
+        Optional<String> dataPath = spec.dataPathAddr().known();
+        if (dataPath.isPresent()) {
+            settings.put("DataPathAddr", addresses.resolve("data_path_addr", dataPath.get()));
+        }
+        return settings.toString();
     }
 }

@@ -19,10 +19,12 @@ print_output() {
 run_command() {
     if user_command "$1" "$2" "$3" > /dev/null 2>&1; then return; fi
     lasting "what the command did stays"
-    print_output "$1" "$2" "$4" || case $? in
-        124) die "the command did not finish within $1 s" ;;
-        *) die "the command exited with status $?" ;;
-        esac
+    command_deadline=$(($(date +%s) + $1))
+    if ! print_output "$1" "$2" "$4"; then
+        # A command can also exit with the status of a timeout by itself.
+        if [ "$exited" = 124 ] && [ "$(date +%s)" -ge "$command_deadline" ]; then die "the command did not finish within $1 s"; fi
+        die "the command exited with status $exited"
+    fi
     print_output "$1" "$2" "$3" || die "the command succeeded, but its check still fails"
     changed=yes
 }

@@ -259,6 +259,22 @@ class ConfigureEngineTest {
     }
 
     @Test
+    void the_repair_of_a_managers_start_settings_keeps_its_addresses() {
+        engine.stopped().failsToStart("level=fatal msg=\"unexpected end of JSON input\"");
+        engine.host.file("/var/lib/docker/swarm/docker-state.json", "");
+        engine.host.stub("ip -o addr show", 0, "3: eth1    inet 10.1.0.7/24 scope global eth1");
+        FakeHostContext context = newContext();
+        Entries spec = Values.textEntries(Map.of("listen_addr", "10.0.0.7:2400", "data_path_addr", "eth1"));
+        Entries outputs = Values.textEntries(Map.of("role", "manager", "address", "10.0.0.7"));
+        context.setObserved(ENGINE.as("node"), new Observed.Present(spec, outputs));
+
+        assertThatThrownBy(() -> new ConfigureEngine(ENGINE, Entries.NONE, Entries.NONE).run(context))
+                .satisfies(failure ->
+                        assertThat(NextStep.of(failure)).first().asString().contains("""
+                        "ListenAddr":"10.0.0.7:2400","AdvertiseAddr":"10.0.0.7:2400","DataPathAddr":"10.1.0.7"}"""));
+    }
+
+    @Test
     void names_the_damaged_swarm_files_of_an_engine_that_does_not_start() {
         engine.stopped().failsToStart("level=fatal msg=\"unexpected end of JSON input\"");
         engine.host.file("/var/lib/docker/swarm/docker-state.json", "");

@@ -26,16 +26,22 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
     }
 
     private String serving() {
-        String wanted = Wording.count(desiredCount, "task");
         if (running.isEmpty()) {
-            return "Service " + service.name() + " is down: 0 of " + wanted + " running.";
+            return "Service " + service.name() + " is down: " + share(0) + " running.";
         }
         SortedMap<String, Integer> tasksByImage = new TreeMap<>();
         running.forEach(task -> tasksByImage.merge(task.template().image(), 1, Integer::sum));
         List<String> counts = new ArrayList<>();
-        tasksByImage.forEach((image, count) -> counts.add(shown(image) + " with " + count + " of " + wanted));
+        tasksByImage.forEach((image, count) -> counts.add(shown(image) + " with " + share(count)));
         String verb = isRolledBack() ? " was rolled back, and serves " : " serves ";
         return "Service " + service.name() + verb + String.join(", and ", counts) + ".";
+    }
+
+    /** A start-first update or its rollback runs more tasks than the service wants for a while. */
+    private String share(int count) {
+        return count > desiredCount
+                ? Wording.count(count, "task")
+                : count + " of " + Wording.count(desiredCount, "task");
     }
 
     private boolean isRolledBack() {

@@ -295,11 +295,12 @@ final class RolloutMonitor {
             reasons.addAll(states);
         }
         String details = Wording.list(reasons, MAX_REASONS, "; ");
+        int running = snapshot.runningTasks().size();
         String summary = job
                 ? "Job " + service + " did not finish because " + cause + ": " + snapshot.completedCount() + " of "
                         + snapshot.desiredCount() + " tasks are complete"
                 : "Service " + service + " did not converge because " + cause + ": "
-                        + snapshot.runningTasks().size() + " of " + snapshot.desiredCount()
+                        + running + (running > snapshot.desiredCount() ? "" : " of " + snapshot.desiredCount())
                         + (snapshot.outdated() == 0
                                 ? " tasks are running"
                                 : " updated tasks are running, plus " + snapshot.outdated()

@@ -219,6 +219,13 @@ class HooksTest extends CommandFixture {
     }
 
     @Test
+    void a_commands_own_status_124_is_no_timeout() throws IOException {
+        write("main.hcl", TOPOLOGY.replace("\"hook.sh\"]", "\"-c\", \"exit 124\"]"));
+
+        assertThat(output(6, "apply", "-auto-approve")).contains("hook.record exited with status 124");
+    }
+
+    @Test
     void a_topology_test_runs_no_hook() throws IOException {
         write("main.hcl", TOPOLOGY.replace("[\"sh\", \"hook.sh\"]", "[\"false\"]"));
         write("main.skeptest.hcl", "run \"create\" {}\n");

@@ -1,12 +1,6 @@
-package io.skep.swarm.manager;
+package io.skep.plans.remote;
 
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.net.Cidr;
-import io.skep.plans.remote.Command;
-import io.skep.plans.remote.CommandResult;
-import io.skep.plans.remote.FloatingAddresses;
-import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +14,7 @@ import java.util.stream.Collectors;
  * @param host the host's name, for messages
  * @param addresses the addresses in the order reported; empty if the host cannot list them
  */
-record HostAddresses(String host, List<InterfaceAddress> addresses) {
+public record HostAddresses(String host, List<InterfaceAddress> addresses) {
 
     private static final Command SHOW_ADDRESSES = Command.readOnly("ip", "-o", "addr", "show");
     private static final Pattern LINE =
@@ -28,23 +22,24 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
     private static final Pattern WITH_PORT = Pattern.compile("^(.*[^:]):(\\d{1,5})$");
 
     /** An IP address and the network interface that has it. */
-    record InterfaceAddress(String device, String address) {
+    public record InterfaceAddress(String device, String address) {
         /**
          * Returns whether the interface is one of Docker's bridges. These have the same addresses on every host and
          * fall within large private subnets.
          */
-        boolean isDockerBridge() {
+        public boolean isDockerBridge() {
             return device.matches("docker0|docker_gwbridge|br-[0-9a-f]{12}");
         }
     }
 
-    HostAddresses {
+    public HostAddresses {
         addresses = List.copyOf(addresses);
     }
 
     /** Reads the addresses from the host. */
-    static HostAddresses read(ReadContext context, Address host) throws RemoteException, InterruptedException {
-        CommandResult output = context.connectReadOnly(host).query(SHOW_ADDRESSES);
+    public static HostAddresses read(ReadOnlyConnection connection, String host)
+            throws RemoteException, InterruptedException {
+        CommandResult output = connection.query(SHOW_ADDRESSES);
         List<InterfaceAddress> addresses = new ArrayList<>();
         output.stdout().lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line);
@@ -52,7 +47,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
                 addresses.add(new InterfaceAddress(matcher.group(1), matcher.group(2)));
             }
         });
-        return new HostAddresses(host.label(), addresses);
+        return new HostAddresses(host, addresses);
     }
 
     /** Returns whether other hosts could reach the address, which excludes loopback and link-local addresses. */
@@ -60,29 +55,29 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
         return !address.startsWith("127.") && !address.equals("::1") && !address.startsWith("fe80:");
     }
 
-    boolean contains(String address) {
+    public boolean contains(String address) {
         return addresses.stream().anyMatch(candidate -> candidate.address().equals(address));
     }
 
     /** Returns whether the host can list its addresses, and this is not among them. */
-    boolean lacks(String address) {
+    public boolean lacks(String address) {
         return !addresses.isEmpty() && !contains(address);
     }
 
     /** Returns whether the text names an interface or a subnet in which the host has no address, as while a tunnel is down. */
-    boolean isDown(String text) {
+    public boolean isDown(String text) {
         return !isIpLiteral(text) && find(text).isEmpty();
     }
 
     /** Returns whether the text is an IP address rather than an interface name or a subnet. */
-    static boolean isIpLiteral(String text) {
+    public static boolean isIpLiteral(String text) {
         // Digits and dots are IPv4. Two or more colons are IPv6, whereas a single colon precedes a
         // port.
         return !text.contains("/") && (text.matches("[0-9.]+") || text.indexOf(':') != text.lastIndexOf(':'));
     }
 
     /** Resolves an IP address, an interface name or a subnet in CIDR notation to an address of the host. */
-    String resolve(String attribute, String text) throws RemoteException {
+    public String resolve(String attribute, String text) throws RemoteException {
         if (isIpLiteral(text)) {
             return text;
         }
@@ -116,7 +111,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
     }
 
     /** Resolves the text like {@link #resolve} and appends the port that follows it, or the default swarm port. */
-    String resolveWithPort(String attribute, String text) throws RemoteException {
+    public String resolveWithPort(String attribute, String text) throws RemoteException {
         Matcher matcher = WITH_PORT.matcher(text);
         boolean hasPort = matcher.matches() && (text.startsWith("[") || !isIpLiteral(text));
         String address = resolve(attribute, hasPort ? matcher.group(1).replaceAll("[\\[\\]]", "") : text);
