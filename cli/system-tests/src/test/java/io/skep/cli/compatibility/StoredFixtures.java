@@ -135,16 +135,19 @@ final class StoredFixtures {
               mode     = "replicated-job"
               schedule = "0 4 * * *"
               host     = host.manager
+              ping { success = sensitive("https://ping.example.org/${file("token.txt")}") }
             }
 
             stack "shop" {
               compose         = "compose.yaml"
               sensitive       = ["CACHE_PASSWORD"]
               accept_warnings = { port-on-all-addresses = "The firewall closes the port." }
-              adapt {}
+              keep_image      = true
+              adapt { version = 2 }
               update { failure_action = "rollback" }
             }
 
+            module "vpn" { source = "skep/wireguard" }
             module "proxy" { source = "git::REPOSITORY" }
             module "queue" {
               source  = "team/queue/any"

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the examples of the README and the manual on simulated hosts, and compares the output that they show. See
+ * Runs the examples of the README, the changelog and the manual on simulated hosts, and compares the output that they show. See
  * {@code docs/development/README.md}.
  */
 class ManualExamplesTest {

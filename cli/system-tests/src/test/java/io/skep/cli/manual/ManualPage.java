@@ -57,12 +57,14 @@ public record ManualPage(Path file, String text) {
         return new ManualPage(file, Files.readString(file));
     }
 
-    /** Returns the paths of the README and of every page of the manual. */
+    /** Returns the paths of the README, the changelog and every page of the manual. */
     static List<String> names() throws IOException {
         try (Stream<Path> files = Files.walk(home().resolve("docs"))) {
             Stream<String> pages = files.filter(file -> file.toString().endsWith(".md"))
                     .map(file -> home().relativize(file).toString());
-            return Stream.concat(Stream.of("README.md"), pages).sorted().toList();
+            return Stream.concat(Stream.of("README.md", "CHANGELOG.md"), pages)
+                    .sorted()
+                    .toList();
         }
     }
 
