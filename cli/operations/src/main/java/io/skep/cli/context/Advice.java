@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Collects the next steps of a command's failures, so that each step is printed once, after the last error. This serves
- * guarantee 17 in {@code docs/architecture.md}: every failure names a next step.
+ * guarantee 17 in {@code docs/concepts.md}: every failure names a next step.
  */
 public final class Advice {
     /** The last step, unless a failure names another command to run. */

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * The health of a cluster. {@code status}, {@code doctor}, the metrics and the page of {@code skep ui} all show this
  * one judgement. Every resource that skep has finished creating is expected to work, so the cluster is never reported
- * as healthy while a checked resource is broken (guarantee 15 in {@code docs/architecture.md}).
+ * as healthy while a checked resource is broken (guarantee 15 in {@code docs/concepts.md}).
  *
  * @param problems what needs attention, errors first
  * @param unmanagedNodes the nodes that belong to no host of the state

@@ -21,7 +21,7 @@ public interface Invariant {
     }
 
     /**
-     * Returns new instances for the guarantees, in the order of docs/architecture.md. Some invariants keep state
+     * Returns new instances for the guarantees, numbered as in docs/concepts.md. Some invariants keep state
      * between runs, so each harness needs its own instances.
      */
     static List<Invariant> all() {
