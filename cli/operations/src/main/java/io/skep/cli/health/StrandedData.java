@@ -49,7 +49,8 @@ final class StrandedData {
                 copy.name() + " may have writes that the volume lacks",
                 isSetAside
                         ? Problem.manual("To read it, mount " + copy.name() + " in a container on "
-                                + copy.host().label() + " (docs/guides/volumes.md#stranded-copies). " + choice)
+                                + copy.host().label() + " (docs/guides/disaster-recovery.md#the-server-comes-back). "
+                                + choice)
                         : List.of(NextStep.skep("apply")));
     }
 }
