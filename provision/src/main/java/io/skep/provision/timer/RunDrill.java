@@ -3,6 +3,7 @@ package io.skep.provision.timer;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.WithoutEffect;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -13,6 +14,8 @@ import io.skep.plans.text.value.Value.Entries;
  * @param stamp a value that is new for each drill, so that the host does not answer with the result of an earlier one
  */
 public record RunDrill(Address address, Address target, String volume, String stamp) implements Step.Harmless {
+    /** How drill.sh says that a new or restored volume awaits its first backup. */
+    private static final String NO_SNAPSHOT = "the volume has no good snapshot yet";
 
     @Override
     public String title() {
@@ -27,11 +30,18 @@ public record RunDrill(Address address, Address target, String volume, String st
     @Override
     @WithoutEffect("a drill starts and removes only its own containers and volumes")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        return RunBackup.runTimer(
-                context,
-                target,
-                context.stepId(),
-                RunBackup.command(BackupScript.drillTimerOf(volume)),
-                "the drill of volume " + volume);
+        try {
+            return RunBackup.runTimer(
+                    context,
+                    target,
+                    context.stepId(),
+                    RunBackup.command(BackupScript.drillTimerOf(volume)),
+                    "the drill of volume " + volume);
+        } catch (RemoteException e) {
+            if (String.valueOf(e.getMessage()).contains(NO_SNAPSHOT)) {
+                throw e.advising(NextStep.skep("volume", "backup", volume), NextStep.skep("volume", "drill", volume));
+            }
+            throw e;
+        }
     }
 }
