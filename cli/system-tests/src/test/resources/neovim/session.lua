@@ -49,10 +49,22 @@ local function complete(typed)
   vim.cmd.delete()
 end
 
+local function break_and_repair_on_disk()
+  vim.fn.writefile({ 'stack "shop" { compose = "compose.yaml" }' }, "shop.hcl")
+  vim.fn.writefile({ 'services: { db: { imagee: "db:1" } }' }, "compose.yaml")
+  local compose = vim.fn.bufadd("compose.yaml")
+  await("an error in the Compose file", function() return #vim.diagnostic.get(compose) > 0 end)
+  vim.fn.writefile({ 'services: { db: { image: "db:1" } }' }, "compose.yaml")
+  await("the corrected error to go", function() return #vim.diagnostic.get(compose) == 0 end)
+end
+
 vim.cmd.edit(arg[1])
+vim.cmd.normal("gggqG")
+report("changed by gq before the server has started", tostring(vim.bo.modified))
 find_mistake()
 apply_quick_fix()
 hover()
 complete("  constr")
-vim.lsp.buf.format({ timeout_ms = TIMEOUT_MILLISECONDS })
+break_and_repair_on_disk()
+vim.cmd.normal("gggqG")
 vim.cmd.write()

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mode in which the language server reads a topology. Opening a file in an editor must never run anything.
@@ -24,8 +27,22 @@ public final class Inspection {
     private static final ScopedValue<Inspection> CURRENT = ScopedValue.newInstance();
 
     private final Map<Path, String> unsaved;
-    private final Set<Path> touched = new HashSet<>();
+    private final Map<Path, Optional<DiskVersion>> touched = new HashMap<>();
     private boolean hasUnknowns;
+
+    /** What tells two versions of a file apart. A directory gets a new version when an entry is added or removed. */
+    private record DiskVersion(
+            FileTime modified, long size, @Nullable Object inode) {
+        static Optional<DiskVersion> of(Path path) {
+            try {
+                BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+                return Optional.of(new DiskVersion(found.lastModifiedTime(), found.size(), found.fileKey()));
+            } catch (IOException _) {
+                // The code that reads the path reports why it cannot.
+                return Optional.empty();
+            }
+        }
+    }
 
     /** Creates an inspection for one thread, given the unsaved texts by their absolute, normalized paths. */
     public Inspection(Map<Path, String> unsaved) {
@@ -39,7 +56,23 @@ public final class Inspection {
 
     /** Returns the files that were looked for, and the directories that were listed. */
     public Set<Path> touched() {
-        return Set.copyOf(touched);
+        return Set.copyOf(touched.keySet());
+    }
+
+    /** Returns those of {@link #touched} that were written, created or deleted since this inspection first saw them. */
+    public List<Path> changedOnDisk() {
+        return touched.entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(DiskVersion.of(entry.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Notes that the result depends on a path that the caller reads by itself, and returns that path. */
+    public static Path dependOn(Path path) {
+        if (isActive()) {
+            touch(path);
+        }
+        return path;
     }
 
     public static boolean isActive() {
@@ -117,7 +150,7 @@ public final class Inspection {
 
     private static Path touch(Path path) {
         Path normalized = path.toAbsolutePath().normalize();
-        CURRENT.get().touched.add(normalized);
+        CURRENT.get().touched.computeIfAbsent(normalized, DiskVersion::of);
         return normalized;
     }
 }

@@ -6,6 +6,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.RaftQuorum;
+import io.skep.plans.text.Inspection;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.warning.ClusterWarnings;
@@ -17,11 +18,22 @@ public final class ManagerCountCheck implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
+        if (hasRoleUnknownToEditor(context)) {
+            return List.of();
+        }
         List<Address> managers = List.copyOf(NodeSpec.desiredManagers(context));
         if (managers.isEmpty()) {
             return needsSwarm(context) ? List.of(noManager()) : List.of();
         }
         return managers.size() % 2 == 0 ? List.of(evenCount(managers)) : List.of();
+    }
+
+    /** The language server lacks the values of unset variables, so it cannot always count the managers. */
+    private static boolean hasRoleUnknownToEditor(PlanContext context) {
+        return Inspection.hasUnknowns()
+                && context.desiredAddresses(Kinds.NODE).stream()
+                        .anyMatch(node ->
+                                NodeSpec.desired(context, node).role().known().isEmpty());
     }
 
     private static boolean needsSwarm(PlanContext context) {

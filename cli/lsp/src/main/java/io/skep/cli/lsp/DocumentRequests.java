@@ -2,6 +2,7 @@ package io.skep.cli.lsp;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.lsp.assist.EditorAssistant;
+import io.skep.cli.lsp.assist.EditorFeatures;
 import io.skep.cli.lsp.check.BackgroundChecks;
 import io.skep.cli.lsp.check.QuickFixes;
 import io.skep.cli.lsp.document.OpenDocuments;
@@ -24,8 +25,10 @@ import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
 import org.eclipse.lsp4j.DidSaveTextDocumentParams;
 import org.eclipse.lsp4j.DocumentFormattingParams;
+import org.eclipse.lsp4j.DocumentRangeFormattingParams;
 import org.eclipse.lsp4j.DocumentSymbol;
 import org.eclipse.lsp4j.DocumentSymbolParams;
+import org.eclipse.lsp4j.ExecuteCommandOptions;
 import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.HoverParams;
 import org.eclipse.lsp4j.Location;
@@ -46,20 +49,25 @@ public final class DocumentRequests implements TextDocumentService {
     private final CommandContext context;
     private final OpenDocuments documents;
     private final BackgroundChecks checks;
+    private final FixCommands fixCommands;
+    private EditorFeatures features = new EditorFeatures(new ClientCapabilities());
     private Optional<EditorAssistant> assistant = Optional.empty();
 
-    DocumentRequests(CommandContext context, OpenDocuments documents, BackgroundChecks checks) {
+    DocumentRequests(
+            CommandContext context, OpenDocuments documents, BackgroundChecks checks, FixCommands fixCommands) {
         this.context = context;
         this.documents = documents;
         this.checks = checks;
+        this.fixCommands = fixCommands;
     }
 
     /**
      * Records which features the editor supports. The editor sends them in {@code initialize}, before any other
      * request.
      */
-    void adaptTo(ClientCapabilities client) {
-        assistant = Optional.of(new EditorAssistant(context.components().get().blocks(), documents, client));
+    void adaptTo(EditorFeatures supported) {
+        features = supported;
+        assistant = Optional.of(new EditorAssistant(context.components().get().blocks(), documents, features));
     }
 
     ServerCapabilities capabilities() {
@@ -69,12 +77,18 @@ public final class DocumentRequests implements TextDocumentService {
         sync.setSave(true);
         ServerCapabilities capabilities = new ServerCapabilities();
         capabilities.setTextDocumentSync(sync);
-        capabilities.setCodeActionProvider(new CodeActionOptions(List.of(CodeActionKind.QuickFix)));
+        if (features.takesCodeActions()) {
+            capabilities.setCodeActionProvider(new CodeActionOptions(List.of(CodeActionKind.QuickFix)));
+        } else if (features.appliesEdits()) {
+            capabilities.setCodeActionProvider(true);
+            capabilities.setExecuteCommandProvider(new ExecuteCommandOptions(List.of(FixCommands.NAME)));
+        }
         capabilities.setCompletionProvider(new CompletionOptions(false, EditorAssistant.TRIGGER_CHARACTERS));
         capabilities.setHoverProvider(true);
         capabilities.setDefinitionProvider(true);
         capabilities.setDocumentSymbolProvider(true);
         capabilities.setDocumentFormattingProvider(true);
+        capabilities.setDocumentRangeFormattingProvider(true);
         return capabilities;
     }
 
@@ -84,8 +98,12 @@ public final class DocumentRequests implements TextDocumentService {
         return CompletableFuture.completedFuture(OpenDocuments.pathOf(uri).flatMap(documents::find).stream()
                 .flatMap(document -> params.getContext().getDiagnostics().stream()
                         .flatMap(diagnostic -> QuickFixes.of(diagnostic, document, uri).stream()))
-                .map(Either::<Command, CodeAction>forRight)
+                .map(this::inSupportedForm)
                 .toList());
+    }
+
+    private Either<Command, CodeAction> inSupportedForm(CodeAction fix) {
+        return features.takesCodeActions() ? Either.forRight(fix) : Either.forLeft(fixCommands.offer(fix));
     }
 
     @Override
@@ -95,6 +113,7 @@ public final class DocumentRequests implements TextDocumentService {
 
     @Override
     public void didChange(DidChangeTextDocumentParams params) {
+        fixCommands.withdraw();
         documents.change(params.getTextDocument(), params.getContentChanges()).ifPresent(checks::edited);
     }
 
@@ -105,6 +124,7 @@ public final class DocumentRequests implements TextDocumentService {
 
     @Override
     public void didClose(DidCloseTextDocumentParams params) {
+        fixCommands.withdraw();
         documents.close(params.getTextDocument().getUri()).ifPresent(checks::changed);
     }
 
@@ -128,15 +148,17 @@ public final class DocumentRequests implements TextDocumentService {
     @Override
     public CompletableFuture<List<Either<SymbolInformation, DocumentSymbol>>> documentSymbol(
             DocumentSymbolParams params) {
-        List<DocumentSymbol> outline = assistant().outline(params.getTextDocument());
-        return CompletableFuture.completedFuture(outline.stream()
-                .map(Either::<SymbolInformation, DocumentSymbol>forRight)
-                .toList());
+        return CompletableFuture.completedFuture(assistant().outline(params.getTextDocument()));
     }
 
     @Override
     public CompletableFuture<List<? extends TextEdit>> formatting(DocumentFormattingParams params) {
         return CompletableFuture.completedFuture(assistant().format(params.getTextDocument()));
+    }
+
+    @Override
+    public CompletableFuture<List<? extends TextEdit>> rangeFormatting(DocumentRangeFormattingParams params) {
+        return CompletableFuture.completedFuture(assistant().formatLines(params.getTextDocument(), params.getRange()));
     }
 
     private EditorAssistant assistant() {

@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.lsp4j.jsonrpc.MessageConsumer;
 import org.eclipse.lsp4j.jsonrpc.MessageIssueException;
-import org.eclipse.lsp4j.jsonrpc.RemoteEndpoint;
 import org.eclipse.lsp4j.jsonrpc.json.MessageJsonHandler;
 import org.eclipse.lsp4j.jsonrpc.messages.Message;
 import org.eclipse.lsp4j.jsonrpc.messages.RequestMessage;
@@ -52,7 +51,7 @@ final class MessageReader {
     }
 
     /** Hands each message to the endpoint, until the stream ends. */
-    void readAll(RemoteEndpoint endpoint) {
+    void readAll(MessageConsumer endpoint) {
         try {
             OptionalLong length = OptionalLong.empty();
             while (!stopped) {
@@ -87,7 +86,7 @@ final class MessageReader {
         return Optional.empty();
     }
 
-    private void readContent(OptionalLong length, RemoteEndpoint endpoint) throws IOException {
+    private void readContent(OptionalLong length, MessageConsumer endpoint) throws IOException {
         if (length.isEmpty()) {
             refuse(ResponseErrorCode.ParseError, "The message has no Content-Length header.");
         } else if (length.getAsLong() > MAX_MESSAGE_BYTES) {
@@ -107,16 +106,15 @@ final class MessageReader {
         }
     }
 
-    private void dispatch(String content, RemoteEndpoint endpoint) {
+    private void dispatch(String content, MessageConsumer endpoint) {
         Message message;
         try {
             message = json.parseMessage(content);
         } catch (MessageIssueException e) {
-            ResponseMessage response = errorResponse(ResponseErrorCode.InvalidParams, "The message is not valid.");
+            // JSON-RPC forbids an answer to a notification or a response, even to an invalid one.
             if (e.getRpcMessage() instanceof RequestMessage request) {
-                response.setRawId(request.getRawId());
+                refuse(request, ResponseErrorCode.InvalidParams, "The message is not valid.");
             }
-            writer.consume(response);
             return;
         } catch (RuntimeException | StackOverflowError _) {
             refuse(ResponseErrorCode.ParseError, "The message is not valid JSON-RPC.");
@@ -127,6 +125,13 @@ final class MessageReader {
         } else {
             endpoint.consume(message);
         }
+    }
+
+    /** Answers a request with an error. */
+    void refuse(RequestMessage request, ResponseErrorCode code, String reason) {
+        ResponseMessage response = errorResponse(code, reason);
+        response.setRawId(request.getRawId());
+        writer.consume(response);
     }
 
     private void refuse(ResponseErrorCode code, String reason) {

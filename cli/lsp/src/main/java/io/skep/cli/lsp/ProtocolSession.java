@@ -9,6 +9,11 @@ import org.eclipse.lsp4j.jsonrpc.RemoteEndpoint;
 import org.eclipse.lsp4j.jsonrpc.json.JsonRpcMethod;
 import org.eclipse.lsp4j.jsonrpc.json.MessageJsonHandler;
 import org.eclipse.lsp4j.jsonrpc.json.StreamMessageConsumer;
+import org.eclipse.lsp4j.jsonrpc.messages.Message;
+import org.eclipse.lsp4j.jsonrpc.messages.NotificationMessage;
+import org.eclipse.lsp4j.jsonrpc.messages.RequestMessage;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseMessage;
 import org.eclipse.lsp4j.jsonrpc.services.ServiceEndpoints;
 import org.eclipse.lsp4j.services.LanguageClient;
 import org.eclipse.lsp4j.services.LanguageServer;
@@ -30,10 +35,22 @@ public final class ProtocolSession implements EditorSession {
         json.setMethodProvider(editor);
         server.connect(ServiceEndpoints.toServiceObject(editor, LanguageClient.class));
         try {
-            reader.readAll(editor);
+            reader.readAll(message -> {
+                if (!server.wasShutDown() || isAllowedAfterShutdown(message)) {
+                    editor.consume(message);
+                } else if (message instanceof RequestMessage request) {
+                    reader.refuse(request, ResponseErrorCode.InvalidRequest, "The server has been shut down.");
+                }
+            });
         } finally {
             server.stopChecks();
         }
         return server.wasShutDown();
+    }
+
+    private static boolean isAllowedAfterShutdown(Message message) {
+        return message instanceof ResponseMessage
+                || (message instanceof NotificationMessage notification
+                        && notification.getMethod().equals("exit"));
     }
 }

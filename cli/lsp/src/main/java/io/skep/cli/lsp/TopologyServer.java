@@ -1,17 +1,22 @@
 package io.skep.cli.lsp;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.lsp.assist.EditorFeatures;
 import io.skep.cli.lsp.check.BackgroundChecks;
 import io.skep.cli.lsp.document.OpenDocuments;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.eclipse.lsp4j.ApplyWorkspaceEditParams;
+import org.eclipse.lsp4j.ApplyWorkspaceEditResponse;
 import org.eclipse.lsp4j.ClientCapabilities;
 import org.eclipse.lsp4j.DidChangeConfigurationParams;
-import org.eclipse.lsp4j.DidChangeWatchedFilesCapabilities;
 import org.eclipse.lsp4j.DidChangeWatchedFilesParams;
 import org.eclipse.lsp4j.DidChangeWatchedFilesRegistrationOptions;
+import org.eclipse.lsp4j.ExecuteCommandParams;
 import org.eclipse.lsp4j.FileSystemWatcher;
 import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.InitializeResult;
@@ -20,7 +25,7 @@ import org.eclipse.lsp4j.Registration;
 import org.eclipse.lsp4j.RegistrationParams;
 import org.eclipse.lsp4j.ServerInfo;
 import org.eclipse.lsp4j.SetTraceParams;
-import org.eclipse.lsp4j.WorkspaceClientCapabilities;
+import org.eclipse.lsp4j.WorkspaceFolder;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
 import org.eclipse.lsp4j.services.LanguageClient;
 import org.eclipse.lsp4j.services.LanguageServer;
@@ -34,6 +39,7 @@ import org.eclipse.lsp4j.services.WorkspaceService;
 public final class TopologyServer implements LanguageServer, WorkspaceService {
     private final BackgroundChecks checks;
     private final DocumentRequests documentRequests;
+    private final FixCommands fixCommands = new FixCommands();
     private final Runnable onExit;
     private Optional<LanguageClient> editor = Optional.empty();
     private boolean canWatchFiles;
@@ -42,7 +48,7 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
     TopologyServer(CommandContext context, Runnable onExit) {
         OpenDocuments documents = new OpenDocuments();
         this.checks = new BackgroundChecks(context, documents);
-        this.documentRequests = new DocumentRequests(context, documents, checks);
+        this.documentRequests = new DocumentRequests(context, documents, checks, fixCommands);
         this.onExit = onExit;
     }
 
@@ -61,17 +67,22 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
 
     @Override
     public CompletableFuture<InitializeResult> initialize(InitializeParams params) {
-        documentRequests.adaptTo(Objects.requireNonNullElseGet(params.getCapabilities(), ClientCapabilities::new));
-        checks.setWorkspace(Optional.ofNullable(params.getWorkspaceFolders()).orElse(List.of()).stream()
-                .flatMap(folder -> OpenDocuments.pathOf(folder.getUri()).stream())
-                .toList());
-        canWatchFiles = Optional.ofNullable(params.getCapabilities())
-                .map(ClientCapabilities::getWorkspace)
-                .map(WorkspaceClientCapabilities::getDidChangeWatchedFiles)
-                .map(DidChangeWatchedFilesCapabilities::getDynamicRegistration)
-                .orElse(false);
+        EditorFeatures features =
+                new EditorFeatures(Objects.requireNonNullElseGet(params.getCapabilities(), ClientCapabilities::new));
+        documentRequests.adaptTo(features);
+        checks.setWorkspace(workspaceOf(params));
+        canWatchFiles = features.watchesFiles();
         return CompletableFuture.completedFuture(
                 new InitializeResult(documentRequests.capabilities(), new ServerInfo("skep")));
+    }
+
+    @SuppressWarnings("deprecation") // An editor without workspace folders sends only rootUri.
+    private static List<Path> workspaceOf(InitializeParams params) {
+        List<WorkspaceFolder> folders = Objects.requireNonNullElse(params.getWorkspaceFolders(), List.of());
+        Stream<String> uris = folders.isEmpty()
+                ? Stream.ofNullable(params.getRootUri())
+                : folders.stream().map(WorkspaceFolder::getUri);
+        return uris.flatMap(uri -> OpenDocuments.pathOf(uri).stream()).toList();
     }
 
     @Override
@@ -83,7 +94,7 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
                     "files",
                     "workspace/didChangeWatchedFiles",
                     new DidChangeWatchedFilesRegistrationOptions(List.of(everyFile)));
-            // Ignore the answer. If the editor refuses to watch files, topologies are still checked after each edit.
+            // Ignore the answer. If the editor refuses to watch files, the checks notice a change a little later.
             var _ = editor.orElseThrow().registerCapability(new RegistrationParams(List.of(watch)));
         }
     }
@@ -113,6 +124,13 @@ public final class TopologyServer implements LanguageServer, WorkspaceService {
     public void didChangeWatchedFiles(DidChangeWatchedFilesParams params) {
         params.getChanges()
                 .forEach(event -> OpenDocuments.pathOf(event.getUri()).ifPresent(checks::changed));
+    }
+
+    @Override
+    public CompletableFuture<Object> executeCommand(ExecuteCommandParams params) {
+        return editor.orElseThrow()
+                .applyEdit(new ApplyWorkspaceEditParams(fixCommands.editOf(params)))
+                .thenApply(ApplyWorkspaceEditResponse::isApplied);
     }
 
     @Override

@@ -31,11 +31,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.eclipse.lsp4j.ApplyWorkspaceEditParams;
+import org.eclipse.lsp4j.ApplyWorkspaceEditResponse;
 import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.CodeActionCapabilities;
+import org.eclipse.lsp4j.CodeActionKind;
+import org.eclipse.lsp4j.CodeActionKindCapabilities;
+import org.eclipse.lsp4j.CodeActionLiteralSupportCapabilities;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.DidChangeTextDocumentParams;
 import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
+import org.eclipse.lsp4j.DocumentSymbolCapabilities;
 import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.InitializedParams;
 import org.eclipse.lsp4j.MessageActionItem;
@@ -44,10 +51,12 @@ import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.ServerCapabilities;
 import org.eclipse.lsp4j.ShowMessageRequestParams;
+import org.eclipse.lsp4j.TextDocumentClientCapabilities;
 import org.eclipse.lsp4j.TextDocumentContentChangeEvent;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentItem;
 import org.eclipse.lsp4j.VersionedTextDocumentIdentifier;
+import org.eclipse.lsp4j.WorkspaceEdit;
 import org.eclipse.lsp4j.jsonrpc.Launcher;
 import org.eclipse.lsp4j.launch.LSPLauncher;
 import org.eclipse.lsp4j.services.LanguageClient;
@@ -64,6 +73,7 @@ public final class EditorClient implements AutoCloseable {
     private final Map<Path, PublishDiagnosticsParams> published = new HashMap<>();
     private final List<String> messages = new ArrayList<>();
     private final Queue<String> transcript = new ConcurrentLinkedQueue<>();
+    private final Queue<WorkspaceEdit> requestedEdits = new ConcurrentLinkedQueue<>();
     private final OutputStream toServer;
     private final Future<Boolean> endedCleanly;
     private final LanguageServer server;
@@ -71,7 +81,7 @@ public final class EditorClient implements AutoCloseable {
     private int lastVersion;
 
     private EditorClient(
-            InputStream fromServer, OutputStream toServer, Future<Boolean> endedCleanly, ClientCapabilities supported) {
+            InputStream fromServer, OutputStream toServer, Future<Boolean> endedCleanly, InitializeParams params) {
         this.toServer = toServer;
         this.endedCleanly = endedCleanly;
         Launcher<LanguageServer> launcher = LSPLauncher.createClientLauncher(
@@ -81,8 +91,6 @@ public final class EditorClient implements AutoCloseable {
                 });
         var _ = launcher.startListening();
         server = launcher.getRemoteProxy();
-        InitializeParams params = new InitializeParams();
-        params.setCapabilities(supported);
         capabilities = await(server.initialize(params)).getCapabilities();
         server.initialized(new InitializedParams());
     }
@@ -94,12 +102,17 @@ public final class EditorClient implements AutoCloseable {
 
     /** Starts a server in this process. */
     public static EditorClient inProcess(Map<String, String> environment, Components components) {
-        return inProcess(environment, components, new ClientCapabilities());
+        return inProcess(environment, components, usualCapabilities());
     }
 
-    /** Starts a server in this process, for an editor that supports more than the least. */
+    /** Starts a server in this process, for an editor with these capabilities. */
     public static EditorClient inProcess(
             Map<String, String> environment, Components components, ClientCapabilities supported) {
+        return inProcess(environment, components, greeting(supported));
+    }
+
+    /** Starts a server in this process, and initializes it with these parameters. */
+    static EditorClient inProcess(Map<String, String> environment, Components components, InitializeParams params) {
         try {
             Pipe requests = Pipe.open();
             Pipe responses = Pipe.open();
@@ -125,7 +138,7 @@ public final class EditorClient implements AutoCloseable {
                     Channels.newInputStream(responses.source()),
                     Channels.newOutputStream(requests.sink()),
                     ended,
-                    supported);
+                    params);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -138,7 +151,32 @@ public final class EditorClient implements AutoCloseable {
                 process.getInputStream(),
                 process.getOutputStream(),
                 process.onExit().thenApply(ended -> ended.exitValue() == 0),
-                new ClientCapabilities());
+                greeting(usualCapabilities()));
+    }
+
+    static InitializeParams greeting(ClientCapabilities supported) {
+        InitializeParams params = new InitializeParams();
+        params.setCapabilities(supported);
+        return params;
+    }
+
+    /** Returns the capabilities of an editor that takes code actions and nested symbols. */
+    static ClientCapabilities usualCapabilities() {
+        TextDocumentClientCapabilities text = new TextDocumentClientCapabilities();
+        text.setCodeAction(new CodeActionCapabilities());
+        text.getCodeAction()
+                .setCodeActionLiteralSupport(new CodeActionLiteralSupportCapabilities(
+                        new CodeActionKindCapabilities(List.of(CodeActionKind.QuickFix))));
+        text.setDocumentSymbol(new DocumentSymbolCapabilities());
+        text.getDocumentSymbol().setHierarchicalDocumentSymbolSupport(true);
+        ClientCapabilities supported = new ClientCapabilities();
+        supported.setTextDocument(text);
+        return supported;
+    }
+
+    /** Returns the edits that the server has asked for. */
+    List<WorkspaceEdit> requestedEdits() {
+        return List.copyOf(requestedEdits);
     }
 
     public LanguageServer server() {
@@ -266,6 +304,12 @@ public final class EditorClient implements AutoCloseable {
     }
 
     private final class Notifications implements LanguageClient {
+        @Override
+        public CompletableFuture<ApplyWorkspaceEditResponse> applyEdit(ApplyWorkspaceEditParams params) {
+            requestedEdits.add(params.getEdit());
+            return CompletableFuture.completedFuture(new ApplyWorkspaceEditResponse(true));
+        }
+
         @Override
         public void publishDiagnostics(PublishDiagnosticsParams params) {
             synchronized (EditorClient.this) {

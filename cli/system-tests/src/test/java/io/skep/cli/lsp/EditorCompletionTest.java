@@ -170,6 +170,8 @@ class EditorCompletionTest {
                 "image = <<EOT\nvar.‸\nEOT\n}",
                 "image = \"$${var.‸}\"\n}",
                 "env = { ‸ }\n}",
+                "replicas = 1 ‸\n}",
+                "port { target = 1‸ }\n}",
                 "replicas = 1‸\n}"
             })
     void comments_and_plain_text_offer_nothing(String rest) {
@@ -211,6 +213,85 @@ class EditorCompletionTest {
             assertThat(inserted("image", capable, "service \"a\" { im‸ = 1 }")).isEqualTo("image");
         }
         assertThat(inserted("output", editor, "‸")).isEqualTo("output");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"compose.yaml\"",
+                "[\"${path.module}/compose.yaml\", \"missing.yaml\"]",
+                "local.files",
+                "var.file"
+            })
+    void a_stack_offers_its_parts_and_their_attributes(String compose) throws IOException {
+        editor.save("files.hcl", """
+                variable "file" { default = "compose.yaml" }
+                locals { files = concat(local.files, true ? [var.file] : []) }
+                """);
+        editor.save("db.yaml", "services: {db: {image: \"db:${TAG:?}\"}}\nvolumes: {data: }\n");
+        editor.open("compose.yaml", "include: [db.yaml]\nservices: {web: {}, a.b: {}}\nnetworks: {back: }\n");
+        String start = "stack \"s\" { compose = " + compose + " }\nlocals {\n  a = stack.s.";
+
+        assertThat(editor.offered(start + "services.‸")).containsExactlyInAnyOrder("web", "db");
+        assertThat(editor.offered(start + "networks.‸")).containsExactly("back", "default");
+        assertThat(editor.offered(start + "volumes.‸")).containsExactly("data");
+        assertThat(editor.offered(start + "services.web.‸")).contains("name", "image");
+        assertThat(editor.offered(start + "services[\"a.b\"].‸")).contains("name", "image");
+        assertThat(editor.offered(start + "volumes.data.‸")).containsExactly("name");
+        assertThat(editor.offered(start + "services.web.name.‸")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ \"a.org\" = { port = 1, ‸ } }\n}",
+                "{\n    (var.a) = {\n      se‸\n      \"port\" : 1\n    }\n  }\n}",
+                "{\n    a = { proxy = 1 }\n    b = {\n      port = 1\n      ‸",
+                "merge(local.a, { a = { ser‸vice = 1, port = 1 } })\n}",
+                "{ for name in var.a : name => { port = 1, ‸ } }\n}"
+            })
+    void a_site_offers_the_keys_that_it_lacks(String sites) {
+        assertThat(editor.offered("module \"a\" {\n  source = \"skep/caddy\"\n  sites = " + sites))
+                .containsExactly("service", "directives", "proxy");
+    }
+
+    @Test
+    void the_type_of_a_variable_gives_the_keys_of_its_objects() {
+        String variable = "variable \"db\" {\n  type = object({ disks = optional(list(object({ size = number }))) })\n";
+
+        assertThat(editor.offered(variable + "  default = { ‸ }\n}")).containsExactly("disks");
+        assertThat(editor.offered(variable + "}\nlocals { a = var.db.‸ }")).containsExactly("disks");
+        assertThat(editor.offered(variable + "}\nlocals { a = var.db.disks[0].‸ }"))
+                .containsExactly("size");
+        assertThat(editor.offered("a.skepvars", "db = { disks = [{ size = 1 }, { ‸ }] }"))
+                .containsExactly("size");
+        assertThat(editor.offered("a.skepvars", "db = { other = [{ ‸ }] }")).isEmpty();
+        assertThat(editor.offered("a.skepvars", "db = keys({ ‸ })")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "published = 80 ‸}",
+                "published = var.a  ta‸ }",
+                "published = \"80\"  ‸target = 1 }",
+                "ta‸  published = 80 }",
+                "published = max(1)  ‸"
+            })
+    void a_block_of_one_line_offers_its_other_fields(String rest) {
+        assertThat(editor.offered("service \"a\" {\n  port { " + rest + "\n}\n"))
+                .contains("target")
+                .doesNotContain("published", "var");
+    }
+
+    @Test
+    void each_field_in_a_block_of_one_line_has_its_own_value() {
+        assertThat(editor.offered("service \"a\" { image = \"a\"  mode = \"‸\" }"))
+                .contains("global");
+        assertThat(editor.offered("service \"a\" { image = var.‸  replicas = 1 }"))
+                .contains("größe");
+        assertThat(editor.offered("module \"a\" { source = \"./modules/app\"  po‸ }"))
+                .contains("port");
     }
 
     private static String inserted(String label, MarkedEditor asked, String marked) {

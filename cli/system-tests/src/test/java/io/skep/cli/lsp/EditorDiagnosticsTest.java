@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.CodeActionContext;
 import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.Diagnostic;
@@ -20,6 +21,7 @@ import org.eclipse.lsp4j.FileEvent;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextEdit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -278,6 +280,7 @@ class EditorDiagnosticsTest {
             docker-bake.hcl     | group "default" { targets = [] }
             terragrunt.hcl      | inputs = {
             .terraform.lock.hcl | provider "a/b/c" { version = 1 }
+            env.hcl             | locals { stage = get_env("STAGE") }
             admin.hcl           | path "secret/*" { capabilities = [] }
             """)
     void a_file_of_another_tool_has_no_diagnostics(String name, String text) {
@@ -293,5 +296,49 @@ class EditorDiagnosticsTest {
         editor.open(file, "job \"web\" {").diagnostics(file);
 
         assertThat(editor.shown()).isEmpty();
+    }
+
+    @Test
+    void blocks_that_other_tools_have_too_are_checked_unless_such_a_tool_is_beside_them() throws IOException {
+        String text = "variable \"a\" { default = env(\"A\") }\n";
+        write("bake/docker-bake.hcl", "target \"a\" {}\n");
+        Path foreign = write("bake/variables.hcl", text);
+        Path own = write("module/variables.hcl", text);
+
+        assertThat(editor.open(foreign).diagnostics(foreign)).isEmpty();
+        assertThat(editor.open(own).diagnostics(own)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            encryption { passphrase = var.secret }                 |
+            encryption { passphrase = "a${var.secret}" }           |
+            encryption { passphrase = environment("UNSET") }       |
+            encryption { passphrase = trimspace(program("pass")) } |
+            encryption { fallback { passphrase = var.secret } }    |
+            encryption { passphrase_file = var.plain }             |
+            encryption { program = ["key", var.plain] }            |
+            s3 { bucket = var.plain }                              |
+            encryption { passphrase = "written" }                  | Secret in the topology
+            encryption { program = ["key", var.secret] }           | Invalid program
+            s3 { bucket = var.secret }                             | Unexpected sensitive value
+            """)
+    void a_setting_of_the_state_is_no_error_for_being_unknown(String setting, @Nullable String error) {
+        String text = CLUSTER + "variable \"secret\" { sensitive = true }\nvariable \"plain\" {}\n"
+                + "skep {\n  state {\n    " + setting + "\n  }\n}\n";
+
+        assertThat(editor.open(main, text).diagnostics(main))
+                .filteredOn(found -> found.getSeverity() == DiagnosticSeverity.Error)
+                .map(found -> found.getMessage().getLeft().lines().findFirst().orElseThrow())
+                .containsExactlyElementsOf(Stream.ofNullable(error).toList());
+    }
+
+    @Test
+    void a_node_whose_role_is_unknown_may_be_the_manager() {
+        String text = CLUSTER.replace("\"manager\"", "var.role") + "variable \"role\" {}\n";
+
+        assertThat(editor.open(main, text).diagnostics(main))
+                .isNotEmpty()
+                .noneMatch(found -> found.getSeverity() == DiagnosticSeverity.Error);
     }
 }

@@ -154,4 +154,58 @@ class EditorNavigationTest {
             assertThat(editor.formatting(name, text)).as(name).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"locals {\nstage=get_env(\"STAGE\")\n}\n", "path \"secret/*\" {\ncapabilities=[]\n}\n"})
+    void a_directory_of_another_tool_is_left_alone_until_it_gets_one_of_skeps_blocks(String text) throws IOException {
+        editor.save("live/env.hcl", text);
+
+        assertThat(editor.offered("live/env.hcl", text + "‸")).isEmpty();
+        assertThat(editor.formatting("live/env.hcl", text)).isEmpty();
+        assertThat(editor.offered("live/env.hcl", text + "service \"a\" { ‸ }")).contains("image");
+    }
+
+    @Test
+    void an_empty_file_may_start_a_topology() throws IOException {
+        editor.save("new/web.hcl", "# The shop\n");
+
+        assertThat(editor.offered("new/web.hcl", "ser‸")).contains("service");
+    }
+
+    @Test
+    void formatting_a_range_changes_only_its_lines() {
+        String text = "locals {\r\na=\"🐝\"\r\nlong=2\r\n}\r\n";
+        Position start = new Position(1, 0);
+        TextEdit first = new TextEdit(new Range(start, new Position(1, 6)), "  a    = \"🐝\"");
+
+        assertThat(editor.formatting("main.hcl", text, start, start)).containsExactly(first);
+        assertThat(editor.formatting("main.hcl", text, start, new Position(2, 0)))
+                .containsExactly(first);
+        assertThat(editor.formatting("main.hcl", text, new Position(2, 3), new Position(99, 0)))
+                .extracting(TextEdit::getNewText)
+                .containsExactly("  long = 2");
+        assertThat(editor.formatting("main.hcl", text + "{", start, start)).isEmpty();
+    }
+
+    @Test
+    void a_part_of_a_stack_leads_to_its_compose_file() throws IOException {
+        editor.save("app/compose.yaml", "include: [db.yaml]\n# 🐝\nservices:\n  web: {image: a}\n");
+        editor.save("app/db.yaml", "volumes:\n  data:\n");
+        String start = "stack \"s\" { compose = \"app/compose.yaml\" }\nlocals { a = stack.s.";
+
+        assertThat(editor.definitions(start + "services.w‸eb.name }")).containsExactly("app/compose.yaml:3:2");
+        assertThat(editor.definitions(start + "volumes.da‸ta }")).containsExactly("app/db.yaml:1:2");
+    }
+
+    @Test
+    void a_key_of_an_object_has_a_definition_and_a_hover_without_secrets() throws IOException {
+        String variable = "variable \"db\" {\n  type = object({ user = optional(string, \"app\") })\n";
+        editor.save("db.hcl", variable + "}\n");
+        String value = "db = { us‸er = 1 }";
+
+        assertThat(editor.definitions("a.skepvars", value)).containsExactly("db.hcl:1:18");
+        assertThat(editor.hover("a.skepvars", value)).isEqualTo("user: string\n\nDefault: \"app\"");
+        editor.save("db.hcl", variable + "  sensitive = true\n}\n");
+        assertThat(editor.hover("a.skepvars", value)).isEqualTo("user: string\n\nOptional.");
+    }
 }

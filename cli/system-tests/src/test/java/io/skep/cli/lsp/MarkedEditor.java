@@ -13,6 +13,7 @@ import org.eclipse.lsp4j.CompletionItem;
 import org.eclipse.lsp4j.CompletionParams;
 import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.DocumentFormattingParams;
+import org.eclipse.lsp4j.DocumentRangeFormattingParams;
 import org.eclipse.lsp4j.DocumentSymbol;
 import org.eclipse.lsp4j.DocumentSymbolParams;
 import org.eclipse.lsp4j.FormattingOptions;
@@ -20,6 +21,7 @@ import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.HoverParams;
 import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.Position;
+import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
@@ -32,7 +34,7 @@ final class MarkedEditor implements AutoCloseable {
     private final EditorClient client;
 
     MarkedEditor(Path directory) {
-        this(directory, new ClientCapabilities());
+        this(directory, EditorClient.usualCapabilities());
     }
 
     MarkedEditor(Path directory, ClientCapabilities supported) {
@@ -109,6 +111,12 @@ final class MarkedEditor implements AutoCloseable {
         DocumentFormattingParams params =
                 new DocumentFormattingParams(open(name, text), new FormattingOptions(8, false));
         return List.copyOf(EditorClient.await(client.requests().formatting(params)));
+    }
+
+    List<TextEdit> formatting(String name, String text, Position start, Position end) {
+        DocumentRangeFormattingParams params = new DocumentRangeFormattingParams(
+                open(name, text), new FormattingOptions(8, false), new Range(start, end));
+        return List.copyOf(EditorClient.await(client.requests().rangeFormatting(params)));
     }
 
     private static Position cursorIn(String marked) {

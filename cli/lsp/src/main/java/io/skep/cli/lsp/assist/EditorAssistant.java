@@ -15,32 +15,37 @@ import io.skep.plans.text.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.eclipse.lsp4j.ClientCapabilities;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.eclipse.lsp4j.CompletionItem;
 import org.eclipse.lsp4j.DocumentSymbol;
 import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.SymbolInformation;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
 import org.eclipse.lsp4j.TextEdit;
+import org.eclipse.lsp4j.jsonrpc.messages.Either;
 
 /** Answers an editor's questions about a file. The answer is empty for a file that is not skep's or is too large. */
 public final class EditorAssistant {
     /** The characters after which an editor should ask for completions. */
     public static final List<String> TRIGGER_CHARACTERS = List.of(".", "\"");
 
+    private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
+
     private final OpenDocuments documents;
     private final BlockSchemas schemas;
     private final TopologySketches sketches;
     private final ElementView view;
 
-    public EditorAssistant(List<BlockType> types, OpenDocuments documents, ClientCapabilities client) {
+    public EditorAssistant(List<BlockType> types, OpenDocuments documents, EditorFeatures features) {
         this.documents = documents;
         this.schemas = new BlockSchemas(types);
         this.sketches = new TopologySketches(types, documents);
-        this.view = ElementView.of(client);
+        this.view = new ElementView(features);
     }
 
     public List<CompletionItem> complete(TextDocumentPositionParams params) {
@@ -73,8 +78,11 @@ public final class EditorAssistant {
         return declaration.map(this::inEditorsSpelling).stream().toList();
     }
 
-    public List<DocumentSymbol> outline(TextDocumentIdentifier id) {
-        return ownDocument(id).map(FileSketch::of).map(FileOutline::of).orElse(List.of());
+    public List<Either<SymbolInformation, DocumentSymbol>> outline(TextDocumentIdentifier id) {
+        return ownDocument(id)
+                .map(FileSketch::of)
+                .map(new FileOutline(view.features(), id.getUri())::of)
+                .orElse(List.of());
     }
 
     /** Returns the edits that {@code skep fmt} would make, which are none if the file does not parse. */
@@ -88,6 +96,31 @@ public final class EditorAssistant {
                 .formatted()
                 .filter(formatted -> !formatted.equals(text))
                 .map(formatted -> new TextEdit(document.rangeOf(0, text.length()), formatted));
+    }
+
+    /** Returns the edits that {@code skep fmt} would make in the lines that a range touches. */
+    public List<TextEdit> formatLines(TextDocumentIdentifier id, Range range) {
+        return ownDocument(id)
+                .flatMap(document ->
+                        format(document).map(whole -> changedLines(document.text(), whole.getNewText(), range)))
+                .orElse(List.of());
+    }
+
+    private static List<TextEdit> changedLines(String text, String formatted, Range range) {
+        String[] before = LINE_END.split(text, -1);
+        String[] after = LINE_END.split(formatted, -1);
+        // The formatter keeps every line of HCL. But a lone carriage return ends a line only in the editor.
+        if (before.length != after.length) {
+            return List.of();
+        }
+        int first = Math.max(0, range.getStart().getLine());
+        Position end = range.getEnd();
+        int last = end.getCharacter() == 0 && end.getLine() > first ? end.getLine() - 1 : end.getLine();
+        return IntStream.rangeClosed(first, Math.min(last, before.length - 1))
+                .filter(line -> !before[line].equals(after[line]))
+                .mapToObj(line -> new TextEdit(
+                        new Range(new Position(line, 0), new Position(line, before[line].length())), after[line]))
+                .toList();
     }
 
     /** The cursor position that an editor's request is about, and the names that can stand there. */

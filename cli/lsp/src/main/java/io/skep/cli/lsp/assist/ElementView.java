@@ -3,37 +3,24 @@ package io.skep.cli.lsp.assist;
 import io.skep.cli.lsp.assist.names.LanguageElement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import org.eclipse.lsp4j.ClientCapabilities;
-import org.eclipse.lsp4j.CompletionCapabilities;
 import org.eclipse.lsp4j.CompletionItem;
-import org.eclipse.lsp4j.CompletionItemCapabilities;
 import org.eclipse.lsp4j.CompletionItemKind;
 import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.InsertTextFormat;
 import org.eclipse.lsp4j.MarkupContent;
 import org.eclipse.lsp4j.MarkupKind;
 import org.eclipse.lsp4j.Range;
-import org.eclipse.lsp4j.TextDocumentClientCapabilities;
 import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
 
 /** Presents an element as a completion or a hover, in a form that the editor supports. */
-record ElementView(boolean supportsSnippets) {
-
-    static ElementView of(ClientCapabilities client) {
-        return new ElementView(Optional.ofNullable(client.getTextDocument())
-                .map(TextDocumentClientCapabilities::getCompletion)
-                .map(CompletionCapabilities::getCompletionItem)
-                .map(CompletionItemCapabilities::getSnippetSupport)
-                .orElse(false));
-    }
+record ElementView(EditorFeatures features) {
 
     CompletionItem completion(LanguageElement element, Range replaced, boolean needsOnlyName) {
-        boolean isSnippet = supportsSnippets && !needsOnlyName;
+        boolean isSnippet = features.takesSnippets() && !needsOnlyName;
         CompletionItem item = new CompletionItem(element.name());
-        item.setKind(element.kind());
+        item.setKind(features.closestTo(element.kind()));
         item.setDetail(element.detail().replaceAll("\\s+", " "));
         item.setDocumentation(String.join("\n\n", element.documentation()));
         item.setSortText(rank(element.kind()) + element.name());

@@ -5,6 +5,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.lsp.document.OpenDocuments;
 import io.skep.plans.core.config.files.TopologyFiles;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.lsp4j.services.LanguageClient;
 
 /**
@@ -19,6 +21,8 @@ import org.eclipse.lsp4j.services.LanguageClient;
  * All changes that arrive during a check are handled together by the next check.
  */
 public final class BackgroundChecks {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
     private final CommandContext context;
     private final OpenDocuments documents;
     private final TopologyRoots roots;
@@ -72,7 +76,7 @@ public final class BackgroundChecks {
     private void work(PublishedDiagnostics published) {
         try {
             while (true) {
-                List<FileChange> batch = new ArrayList<>(List.of(changes.take()));
+                List<FileChange> batch = new ArrayList<>(awaitChanges(published));
                 changes.drainTo(batch);
                 SequencedSet<Path> files = new LinkedHashSet<>();
                 batch.forEach(change -> files.addLast(change.file()));
@@ -86,6 +90,25 @@ public final class BackgroundChecks {
         } catch (InterruptedException _) {
             // The session has ended.
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Waits until the editor reports a change, or one is found on disk. Some editors watch no files, such as Neovim on
+     * Linux, and the others watch only their workspace.
+     */
+    private List<FileChange> awaitChanges(PublishedDiagnostics published) throws InterruptedException {
+        while (true) {
+            FileChange reported = changes.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            if (reported != null) {
+                return List.of(reported);
+            }
+            List<Path> found = published.changedOnDisk();
+            if (!found.isEmpty()) {
+                return found.stream()
+                        .map(file -> new FileChange(file, /* isEdit= */ false))
+                        .toList();
+            }
         }
     }
 }

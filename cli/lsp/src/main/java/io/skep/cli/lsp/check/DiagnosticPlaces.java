@@ -57,13 +57,7 @@ record DiagnosticPlaces(Path directory, EditorSnapshot files, LoadedTopology loa
     }
 
     private Optional<Place> at(SourceRange range) {
-        return find(range.file()).map(document -> {
-            // The parser's offsets start after a byte order mark, which some editors keep in the text.
-            int shift = document.text().startsWith("\uFEFF") ? 1 : 0;
-            return new Place(
-                    document.path(),
-                    document.rangeOf(range.start().offset() + shift, range.end().offset() + shift));
-        });
+        return find(range.file()).map(document -> new Place(document.path(), document.rangeOf(range)));
     }
 
     /** Returns the resource that a warning's tag names, or else the one that the detail names first. */

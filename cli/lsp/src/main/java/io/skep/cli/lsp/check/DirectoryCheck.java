@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,10 +51,11 @@ final class DirectoryCheck {
     /**
      * What a check found.
      *
-     * @param touched the files and directories on which the diagnostics depend
+     * @param inspection knows the files and directories on which the diagnostics depend
      */
-    record Findings(Map<Path, List<org.eclipse.lsp4j.Diagnostic>> diagnostics, Set<Path> touched) {
+    record Findings(Map<Path, List<org.eclipse.lsp4j.Diagnostic>> diagnostics, Inspection inspection) {
         boolean dependsOn(Path file) {
+            Set<Path> touched = inspection.touched();
             return touched.contains(file) || touched.contains(file.resolveSibling(""));
         }
     }
@@ -83,9 +83,13 @@ final class DirectoryCheck {
         try {
             return task.get(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            return failure(openFile, describe(Optional.ofNullable(e.getCause()).orElse(e)), inspection.touched());
+            return failure(openFile, describe(Optional.ofNullable(e.getCause()).orElse(e)), inspection);
         } catch (TimeoutException _) {
-            return failure(openFile, "The check did not end within " + TIME_LIMIT.toSeconds() + " seconds.", Set.of());
+            // The check's thread may still use its inspection.
+            return failure(
+                    openFile,
+                    "The check did not end within " + TIME_LIMIT.toSeconds() + " seconds.",
+                    new Inspection(Map.of()));
         } finally {
             task.cancel(true);
         }
@@ -113,7 +117,7 @@ final class DirectoryCheck {
                     DiagnosticPlaces.Place place = places.of(problem);
                     byFile.computeIfAbsent(place.file(), _ -> new ArrayList<>()).add(convert(problem, place));
                 });
-        return new Findings(byFile, inspection.touched());
+        return new Findings(byFile, inspection);
     }
 
     /**
@@ -177,11 +181,12 @@ final class DirectoryCheck {
                         + ". Run `skep validate` for details.";
     }
 
-    private Findings failure(Path openFile, String reason, Set<Path> touched) {
+    private Findings failure(Path openFile, String reason, Inspection inspection) {
         Diagnostic problem = Diagnostic.error("The topology was not checked", reason);
-        Set<Path> dependencies = new HashSet<>(touched);
-        dependencies.addAll(List.of(directory, openFile.resolveSibling("")));
+        for (Path path : List.of(directory, openFile.resolveSibling(""))) {
+            inspection.run(() -> Inspection.dependOn(path));
+        }
         return new Findings(
-                Map.of(openFile, List.of(convert(problem, DiagnosticPlaces.firstLine(openFile, files)))), dependencies);
+                Map.of(openFile, List.of(convert(problem, DiagnosticPlaces.firstLine(openFile, files)))), inspection);
     }
 }

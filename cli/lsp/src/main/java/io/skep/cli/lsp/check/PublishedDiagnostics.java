@@ -6,6 +6,7 @@ import io.skep.cli.lsp.document.EditorSnapshot;
 import io.skep.cli.lsp.document.OpenDocuments;
 import io.skep.plans.text.Inspection;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.MessageParams;
 import org.eclipse.lsp4j.MessageType;
@@ -33,6 +35,9 @@ final class PublishedDiagnostics {
     /** The cached findings, by the directory that was checked. */
     private final Map<Path, Findings> byTopology = new HashMap<>();
 
+    /** The searches that found no topology for an open file. A new file on disk may change their result. */
+    private final List<Inspection> failedSearches = new ArrayList<>();
+
     /** What was last sent to the editor, by file. */
     private final Map<Path, PublishDiagnosticsParams> shown = new HashMap<>();
 
@@ -42,9 +47,17 @@ final class PublishedDiagnostics {
         this.editor = editor;
     }
 
+    /** Returns the files and directories that have changed on disk since the diagnostics were derived from them. */
+    List<Path> changedOnDisk() {
+        return Stream.concat(byTopology.values().stream().map(Findings::inspection), failedSearches.stream())
+                .flatMap(inspection -> inspection.changedOnDisk().stream())
+                .toList();
+    }
+
     /** Checks again what depends on the changed files, and publishes the differences. */
     void update(SequencedSet<Path> changed, EditorSnapshot files) throws InterruptedException {
         byTopology.values().removeIf(findings -> changed.stream().anyMatch(findings::dependsOn));
+        failedSearches.clear();
         Map<Path, Findings> needed = new HashMap<>();
         for (Path file : new TreeSet<>(files.buffers().keySet())) {
             try {
@@ -71,12 +84,18 @@ final class PublishedDiagnostics {
             throws InterruptedException {
         Inspection search = new Inspection(files.unsavedTexts());
         Optional<Path> home = search.run(() -> roots.homeOf(file));
+        if (home.isEmpty()) {
+            failedSearches.add(search);
+        }
         Path directory = home.orElse(file.resolveSibling(""));
-        Optional<Path> caller =
-                search.run(() -> roots.callerOf(directory, files.buffers().keySet()));
+        Optional<Path> caller = new Inspection(files.unsavedTexts())
+                .run(() -> roots.callerOf(directory, files.buffers().keySet()));
         // An error in the caller can keep it from reading the module. The module is then checked by itself too.
         boolean isCovered = caller.isPresent()
-                && check(caller.get(), file, files, needed).touched().contains(directory);
+                && check(caller.get(), file, files, needed)
+                        .inspection()
+                        .touched()
+                        .contains(directory);
         if (!isCovered && home.isPresent()) {
             check(home.get(), file, files, needed);
         }

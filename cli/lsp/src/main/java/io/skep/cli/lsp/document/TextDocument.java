@@ -1,5 +1,6 @@
 package io.skep.cli.lsp.document;
 
+import io.skep.plans.text.SourceRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +57,13 @@ public final class TextDocument {
     /** Returns the range from one offset up to another. */
     public Range rangeOf(int start, int end) {
         return new Range(positionOf(start), positionOf(Math.max(start, end)));
+    }
+
+    /** Returns the range that a parser has found in this text. */
+    public Range rangeOf(SourceRange range) {
+        // The parser's offsets start after a byte order mark, which some editors keep in the text.
+        int shift = text.startsWith("\uFEFF") ? 1 : 0;
+        return rangeOf(range.start().offset() + shift, range.end().offset() + shift);
     }
 
     /** Returns the offset of the line's terminator, or of the end of the text. */

@@ -49,6 +49,7 @@ class NeovimTest {
 
         assertThat(seen.lines())
                 .contains(
+                        "changed by gq before the server has started: false",
                         "underlined in line 12: replcas",
                         "after the quick fix:   /* é東🐝 */ replicas = 2",
                         "after completion:   constraints")

@@ -7,8 +7,10 @@ import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -142,7 +144,8 @@ public final class StateBlockReader {
     }
 
     private Optional<StateSettings.KeySource> readProgram(AttributeSyntax attribute) {
-        Optional<Value> value = evaluate(attribute);
+        Optional<Value> value = evaluate(attribute)
+                .filter(command -> !isUnknownToEditor(command) || FutureSecrets.isOrWillBeSecret(command));
         if (value.isPresent() && value.get() instanceof Items(List<Value> items)) {
             List<String> command = items.stream()
                     .filter(Text.class::isInstance)
@@ -171,7 +174,11 @@ public final class StateBlockReader {
         if (value.isEmpty()) {
             return Optional.empty();
         }
-        boolean isSensitive = value.get() instanceof Secret;
+        boolean isUnknown = isUnknownToEditor(value.get());
+        // An unknown value may turn out sensitive without showing it, as trimspace(program(...)) does.
+        boolean isSensitive = isUnknown
+                ? mustBeSensitive || FutureSecrets.isOrWillBeSecret(value.get())
+                : value.get() instanceof Secret;
         if (isSensitive != mustBeSensitive) {
             evaluation.report(
                     mustBeSensitive
@@ -189,7 +196,7 @@ public final class StateBlockReader {
         }
         Optional<String> text =
                 Conversions.toText(OpaqueValues.reveal(value.get())).map(Text::text);
-        if (text.isEmpty()) {
+        if (text.isEmpty() && !isUnknown) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
                     "\"" + attribute.name() + "\" must be a string that is known before the state is read.",
@@ -200,5 +207,10 @@ public final class StateBlockReader {
 
     private Optional<Value> evaluate(AttributeSyntax attribute) {
         return evaluation.evaluate(attribute.expression(), scope);
+    }
+
+    /** Returns whether only the language server lacks a value, as it does that of an unset variable or a program. */
+    private static boolean isUnknownToEditor(Value value) {
+        return Inspection.hasUnknowns() && OpaqueValues.containsUnknown(value);
     }
 }

@@ -46,6 +46,9 @@ final class OtherToolsFiles {
     /** A topology may well have a file of such a name, with a mistake in it. */
     private static final Pattern COMMON_NAMES = Pattern.compile("(root|backend|atlas|waypoint)\\.hcl");
 
+    /** These files do not show that their directory is another tool's. */
+    private static final Pattern ALSO_BESIDE_MODULES = Pattern.compile("(\\.terraform\\.lock|.*\\.skeptest)\\.hcl");
+
     private static final Set<String> FOREIGN_BLOCKS = Set.of(
             "remote_state",
             "generate",
@@ -115,12 +118,26 @@ final class OtherToolsFiles {
 
     /** Returns whether one of a directory's {@code .hcl} files is skep's by its name or by its blocks. */
     boolean includeOwn(List<Path> files) {
+        boolean isToolsDirectory =
+                files.stream().filter(named(ALSO_BESIDE_MODULES).negate()).anyMatch(OtherToolsFiles::isUsualName);
         return removeFrom(files, false).stream()
                 .filter(file -> !isUsualName(file) || hasOwnBlock(file, Set.of("group", "output")))
                 .anyMatch(file -> file.endsWith("main.hcl")
                         || file.endsWith("topology.hcl")
                         || hasOwnBlock(file, Set.of())
-                        || (couldBeTopology(file) && !named(COMMON_NAMES).test(file)));
+                        || (!isToolsDirectory && couldStartModule(file)));
+    }
+
+    /**
+     * Returns whether a file may be the first of a module, although other tools have its blocks too. Local values alone
+     * make no module, and Terragrunt keeps such files, like {@code env.hcl}, in directories of their own.
+     */
+    private boolean couldStartModule(Path file) {
+        return couldBeTopology(file)
+                && !named(COMMON_NAMES).test(file)
+                && parse(file, /* strictly= */ false).stream()
+                        .flatMap(body -> body.blocks().stream())
+                        .anyMatch(block -> !Set.of("locals", "terraform").contains(block.type()));
     }
 
     private static Predicate<Path> named(Pattern names) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.files;
 
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.topology.Beside;
@@ -66,7 +67,8 @@ public final class ReferencedFiles implements Beside {
 
     @Override
     public Path path(String relativePath) {
-        return directory.resolve(relativePath).toAbsolutePath().normalize();
+        return Inspection.dependOn(
+                directory.resolve(relativePath).toAbsolutePath().normalize());
     }
 
     @Override

@@ -96,7 +96,7 @@ final class FileFunctions {
 
     /** Returns the files under a directory whose relative path matches a glob pattern. */
     private Value fileSet(FunctionArguments args) {
-        Path start = directory.resolve(args.text(0));
+        Path start = Inspection.dependOn(directory.resolve(args.text(0)));
         Pattern pattern = compileGlob(args.text(1));
         TreeSet<String> matches = new TreeSet<>();
         if (!Files.isDirectory(start)) {
@@ -106,6 +106,9 @@ final class FileFunctions {
             int visitedCount = 0;
             for (Iterator<Path> iterator = paths.iterator(); iterator.hasNext(); ) {
                 Path file = iterator.next();
+                if (Inspection.isActive() && Files.isDirectory(file)) {
+                    Inspection.dependOn(file);
+                }
                 ValueLimits.checkElementCount(visitedCount++);
                 String path = start.relativize(file).toString().replace('\\', '/');
                 if (pattern.matches(path) && Files.isRegularFile(file)) {

@@ -1,6 +1,7 @@
 package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -51,7 +52,7 @@ record RootDirectory(Path path, Outside outside) {
      * @throws io.skep.plans.hcl.codec.OperandException for the function's first argument if the file cannot be read
      */
     byte[] readBytes(String pathText) {
-        Path file = resolve(pathText);
+        Path file = Inspection.dependOn(resolve(pathText));
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 throw FunctionArguments.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");

@@ -52,6 +52,31 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
         return labeledBlocks("variable").stream().map(this::variable).toList();
     }
 
+    /** Returns the attributes of the object that a path of keys leads to in a variable's type. */
+    List<LanguageElement> attributesOf(String variableName, List<String> path) {
+        List<LanguageElement> attributes = new ArrayList<>();
+        for (BlockInFile variable : blocks("variable")) {
+            Optional<FieldSketch> type = variable.block().field("type");
+            if (variable.block().label().equals(variableName) && type.isPresent()) {
+                type.get().expression().stream()
+                        .flatMap(syntax -> TypeAttributes.at(syntax, path).stream())
+                        .forEach(key -> attributes.add(attribute(variable, type.get(), key)));
+            }
+        }
+        return attributes;
+    }
+
+    private LanguageElement attribute(BlockInFile variable, FieldSketch type, TypeAttributes.TypedKey key) {
+        boolean maySetSecret = maySetSecret(variable);
+        String defaultValue = key.defaultValue()
+                .filter(_ -> !maySetSecret)
+                .map(value -> "Default: " + type.wordOf(value).text())
+                .orElse(key.isOptional() ? "Optional." : "Required.");
+        String detail = shownType(type.wordOf(key.type()).text(), maySetSecret);
+        return LanguageElement.of(key.name().value(), CompletionItemKind.Property, detail, defaultValue)
+                .declaredAt(locate(variable.file(), type.wordOf(key.name())));
+    }
+
     List<LanguageElement> outputs() {
         return labeledBlocks("output").stream()
                 .map(output -> declared(output, "output", description(output.block())))
@@ -99,13 +124,18 @@ record ModuleSketch(Path directory, List<FileSketch> files, boolean isShipped) {
         BlockSketch block = variable.block();
         boolean maySetSecret = maySetSecret(variable);
         String type = block.field("type").map(FieldSketch::value).orElse("any");
-        // A type can contain a secret too, as in object({ password = optional(string, "...") }). For a variable that
-        // may be secret, only the first word of such a type is shown.
-        String shownType = maySetSecret && !type.matches("[a-z()]*") ? type.replaceFirst("(?s)[^a-z].*", "") : type;
         String defaultValue = block.field("default")
                 .map(field -> maySetSecret ? "Optional." : "Default: " + field.value())
                 .orElse("Required.");
-        return declared(variable, shownType, description(block), defaultValue);
+        return declared(variable, shownType(type, maySetSecret), description(block), defaultValue);
+    }
+
+    /**
+     * A type can contain a secret too, as in <code>object({ password = optional(string, "...") })</code>. For a variable
+     * that may be secret, only the first word of such a type is shown.
+     */
+    private static String shownType(String type, boolean maySetSecret) {
+        return maySetSecret && !type.matches("[a-z()]*") ? type.replaceFirst("(?s)[^a-z].*", "") : type;
     }
 
     /**

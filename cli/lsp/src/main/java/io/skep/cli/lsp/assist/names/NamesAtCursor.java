@@ -3,6 +3,7 @@ package io.skep.cli.lsp.assist.names;
 import io.skep.cli.lsp.assist.sketch.BlockSketch;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnItemName;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnLabel;
+import io.skep.cli.lsp.assist.sketch.CursorTarget.OnObjectKey;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnReference;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnString;
 import io.skep.cli.lsp.assist.sketch.EditorCursor;
@@ -79,6 +80,8 @@ public final class NamesAtCursor {
                     taken.add(name);
                 }
             }
+        } else if (cursor.target() instanceof OnObjectKey key) {
+            taken.addAll(key.otherKeys());
         }
         List<LanguageElement> offered = new ArrayList<>();
         for (LanguageElement element : all()) {
@@ -95,6 +98,7 @@ public final class NamesAtCursor {
     public boolean needsOnlyName() {
         return switch (cursor.target()) {
             case OnItemName item -> !item.isAlone();
+            case OnObjectKey key -> !key.isAlone();
             case OnReference reference -> reference.isCalled();
             case OnLabel _, OnString _ -> false;
         };
@@ -103,6 +107,7 @@ public final class NamesAtCursor {
     private List<LanguageElement> all() {
         return switch (cursor.target()) {
             case OnItemName _ -> items();
+            case OnObjectKey key -> objectKeys(key);
             case OnLabel label -> labels(label);
             case OnString string -> strings(string);
             case OnReference reference -> role == FileRole.VARIABLES ? List.of() : expressionNames(reference);
@@ -119,28 +124,37 @@ public final class NamesAtCursor {
             int nameCount = cursor.blocks().isEmpty() ? schemas.labelCount(role, block.name()) : 0;
             items.add(SchemaElements.block(block, nameCount, schemas.description(block.name())));
         }
-        List<LanguageElement> inputs =
-                inputs().stream().map(LanguageElement::asField).toList();
+        List<LanguageElement> inputs = receiverOfInputs().map(ModuleSketch::variables).orElse(List.of()).stream()
+                .map(LanguageElement::asField)
+                .toList();
         // Put the variables first, because the first element with a name wins. A module's own variable "version" then
         // hides the argument that selects a version from a registry.
         items.addAll(0, inputs);
         return items;
     }
 
+    private List<LanguageElement> objectKeys(OnObjectKey key) {
+        List<LanguageElement> attributes = isIn("variable") && key.field().isNamed("default")
+                ? module.attributesOf(cursor.blocks().getFirst().label(), key.path())
+                : receiverOfInputs()
+                        .map(receiver ->
+                                receiver.attributesOf(key.field().name().text(), key.path()))
+                        .orElse(List.of());
+        return attributes.stream().map(LanguageElement::asField).toList();
+    }
+
     /**
-     * Returns the variables that can be set at the cursor: the topology's own in a variable file or a test's {@code
-     * variables} block, and the called module's in a {@code module} block.
+     * Returns the module whose variables can be set at the cursor: the topology itself in a variable file or a test's
+     * {@code variables} block, and the called module in a {@code module} block.
      */
-    private List<LanguageElement> inputs() {
+    private Optional<ModuleSketch> receiverOfInputs() {
         List<BlockSketch> blocks = cursor.blocks();
         boolean setsOwnVariables = switch (role) {
             case VARIABLES -> blocks.isEmpty();
             case TEST -> !blocks.isEmpty() && blocks.getLast().isNamed("variables");
             case TOPOLOGY -> false;
         };
-        return setsOwnVariables
-                ? module.variables()
-                : calledModule().map(ModuleSketch::variables).orElse(List.of());
+        return setsOwnVariables ? Optional.of(module) : calledModule();
     }
 
     private boolean isIn(String topLevelType) {

@@ -6,8 +6,10 @@ import io.skep.cli.lsp.assist.sketch.CursorTarget.OnReference;
 import io.skep.cli.lsp.assist.sketch.FieldSketch;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.files.TopologyShapes;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
+import io.skep.swarm.stack.StackBlock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -116,6 +118,13 @@ final class ReferenceNames {
         String root = reference.qualifiers().getFirst();
         List<String> rest =
                 reference.qualifiers().subList(1, reference.qualifiers().size());
+        if (root.equals("var") && !rest.isEmpty()) {
+            List<String> path = new ArrayList<>(rest.subList(1, rest.size()));
+            if (reference.isIndexed()) {
+                path.add("");
+            }
+            return module.attributesOf(rest.getFirst(), path);
+        }
         if (bound.containsKey(root)) {
             return rest.isEmpty() ? bound.get(root) : List.of();
         }
@@ -134,11 +143,37 @@ final class ReferenceNames {
                     .map(found -> module.declared(found, root))
                     .toList();
         }
+        if (rest.size() > 1 && type.orElse(null) instanceof StackBlock stackType) {
+            return module.block(root, rest.getFirst())
+                    .map(stack -> namesInStack(stackType, stack, rest.subList(1, rest.size()), reference.isIndexed()))
+                    .orElse(List.of());
+        }
         // The attributes of a block, or the outputs of a module. A block with count or for_each needs an index first.
         return module.block(root, rest.getFirst())
                 .filter(block -> rest.size() == 1 && (reference.isIndexed() || !isRepeated(block)))
                 .map(block -> type.map(ReferenceNames::attributesOf).orElseGet(() -> outputsOf(block)))
                 .orElse(List.of());
+    }
+
+    /** Returns the parts after a path such as {@code services}, or a part's attributes after {@code services.web}. */
+    private List<LanguageElement> namesInStack(
+            StackBlock type, BlockSketch stack, List<String> path, boolean isIndexed) {
+        String section = path.getFirst();
+        Optional<String> kind = type.sections().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(section))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        int steps = path.size() + (isIndexed ? 1 : 0);
+        if (kind.isEmpty() || steps > 2) {
+            return List.of();
+        }
+        if (steps == 1) {
+            return sketches.partsOf(stack, section, module);
+        }
+        // A stack's volume is only a name.
+        return kind.get().equals(Kinds.VOLUME)
+                ? List.of(LanguageElement.of("name", CompletionItemKind.Property, "attribute of volume"))
+                : kind.flatMap(schemas::type).map(ReferenceNames::attributesOf).orElse(List.of());
     }
 
     private static boolean isRepeated(BlockSketch block) {

@@ -3,6 +3,7 @@ package io.skep.cli.lsp.assist.names;
 import io.skep.cli.lsp.assist.sketch.BlockSketch;
 import io.skep.cli.lsp.assist.sketch.FieldSketch;
 import io.skep.cli.lsp.assist.sketch.FileSketch;
+import io.skep.cli.lsp.document.EditorSnapshot;
 import io.skep.cli.lsp.document.OpenDocuments;
 import io.skep.cli.lsp.document.TextDocument;
 import io.skep.plans.core.config.BlockType;
@@ -16,6 +17,7 @@ import io.skep.plans.hcl.lexer.Escapes;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +54,28 @@ public final class TopologySketches {
             return Optional.of(FileRole.TEST);
         }
         return Optional.of(FileRole.TOPOLOGY)
-                .filter(_ -> topologyFiles(directoryOf(file)).contains(file));
+                .filter(_ -> topologyFiles(directoryOf(file)).contains(file))
+                .filter(_ -> !file.toString().endsWith(".hcl") || !isInOtherToolsDirectory(file));
+    }
+
+    /** A file in which nothing has been saved yet may be the start of a topology, wherever it is. */
+    private boolean isInOtherToolsDirectory(Path file) {
+        EditorSnapshot disk = new EditorSnapshot(Map.of());
+        boolean hasSavedItems = disk.find(file)
+                .map(FileSketch::of)
+                .filter(saved -> !saved.items().isEmpty())
+                .isPresent();
+        BooleanSupplier isRecognized = () -> reader().isRecognized(directoryOf(file));
+        return hasSavedItems && !isRecognized.getAsBoolean() && !withUnsavedTexts(isRecognized::getAsBoolean);
+    }
+
+    /** Returns the keys of one section of a stack's Compose files, such as {@code services}. */
+    List<LanguageElement> partsOf(BlockSketch stack, String section, ModuleSketch module) {
+        return withUnsavedTexts(() -> new ComposeKeys(module, documents).of(stack, section));
+    }
+
+    private <T> T withUnsavedTexts(Supplier<T> reading) {
+        return new Inspection(documents.snapshot().unsavedTexts()).run(reading::get);
     }
 
     /**

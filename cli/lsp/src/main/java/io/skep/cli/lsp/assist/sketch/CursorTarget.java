@@ -21,6 +21,16 @@ public sealed interface CursorTarget {
     record OnString(WordSketch word, FieldSketch field) implements CursorTarget {}
 
     /**
+     * The start of an object's entry: <code>sites = { "a.org" = { po| } }</code>.
+     *
+     * @param path the keys that lead from the field's value to the object, with an empty one for a list's element
+     * @param otherKeys the keys that the object has already
+     * @param isAlone whether the rest of the entry is yet to be typed
+     */
+    record OnObjectKey(WordSketch word, FieldSketch field, List<String> path, List<String> otherKeys, boolean isAlone)
+            implements CursorTarget {}
+
+    /**
      * A name in an expression. For {@code host.web[0].add|}, the qualifiers are {@code host} and {@code web}.
      *
      * @param isIndexed whether an index or a splat follows the last qualifier

@@ -29,12 +29,22 @@ public record EditorCursor(List<BlockSketch> blocks, List<ItemSketch> siblings, 
             items = block.items();
             item = itemAt(items, offset);
         }
+        if (!blocks.isEmpty()) {
+            item = item.filter(found -> !isBehindInOneLineBlock(found, blocks.getLast(), text, offset));
+        }
         List<ItemSketch> siblings = new ArrayList<>(items);
         item.ifPresent(siblings::remove);
         Optional<CursorTarget> target = item.isPresent()
                 ? targetIn(item.get(), text, offset)
                 : Optional.of(new OnItemName(WordSketch.emptyAt(offset), /* isAlone= */ true));
         return target.map(found -> new EditorCursor(blocks, siblings, found));
+    }
+
+    /** Returns whether the cursor is where another item can follow a field: <code>port { target = 80 | }</code>. */
+    private static boolean isBehindInOneLineBlock(ItemSketch item, BlockSketch block, String text, int offset) {
+        return item instanceof FieldSketch field
+                && text.lastIndexOf('\n', field.name().start()) < block.name().start()
+                && new ValueScanner(text, field, offset).isBehindValue();
     }
 
     private static boolean isInComment(String text, Token comment, int offset) {
@@ -44,7 +54,8 @@ public record EditorCursor(List<BlockSketch> blocks, List<ItemSketch> siblings, 
     }
 
     private static Optional<ItemSketch> itemAt(List<ItemSketch> items, int offset) {
-        return items.stream()
+        // Where one item ends and the next starts, the cursor is on the next one's name.
+        return items.reversed().stream()
                 .filter(item -> item.name().start() <= offset && offset <= item.end())
                 .findFirst();
     }

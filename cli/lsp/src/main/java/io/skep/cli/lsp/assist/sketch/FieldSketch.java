@@ -3,6 +3,7 @@ package io.skep.cli.lsp.assist.sketch;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceFile;
 import java.util.List;
@@ -18,8 +19,21 @@ public record FieldSketch(WordSketch name, String value, List<Token> tokens, int
 
     /** Returns the value if it is a valid string or heredoc without a template. */
     public Optional<String> literalText() {
-        // A heredoc needs the end of its last line.
-        return HclSyntax.parseExpression(new SourceFile("value.hcl", value + "\n"), new Diagnostics())
+        return expression()
                 .flatMap(parsed -> parsed instanceof Literal.Text text ? Optional.of(text.value()) : Optional.empty());
+    }
+
+    /** Returns the value if it parses. Its offsets count from the start of the value. */
+    public Optional<Expression> expression() {
+        // A heredoc needs the end of its last line.
+        return HclSyntax.parseExpression(new SourceFile("value.hcl", value + "\n"), new Diagnostics());
+    }
+
+    /** Returns a part of {@link #expression} as it is written in the file. */
+    public WordSketch wordOf(Expression part) {
+        int valueStart = tokens.get(1).start();
+        int from = part.range().start().offset();
+        int to = Math.min(part.range().end().offset(), value.length());
+        return new WordSketch(value.substring(from, to), valueStart + from, valueStart + to);
     }
 }

@@ -72,7 +72,7 @@ final class SketchReader {
 
     private BlockSketch readBlock(WordSketch type, int indentation, int depth) {
         List<WordSketch> labels = new ArrayList<>();
-        while (isAt(TokenKind.NAME) || isAt(TokenKind.QUOTE_OPEN)) {
+        while ((isAt(TokenKind.NAME) && !isAtField()) || isAt(TokenKind.QUOTE_OPEN)) {
             labels.add(isAt(TokenKind.NAME) ? word(take()) : readQuotedLabel());
         }
         if (!isAt(TokenKind.BRACE_OPEN)) {
@@ -146,8 +146,19 @@ final class SketchReader {
             case END -> true;
             case NEWLINE, SEQUENCE_CLOSE -> open.isEmpty();
             case BRACE_CLOSE -> open.isEmpty() || open.getFirst() != TokenKind.BRACE_OPEN;
+            case NAME -> open.isEmpty() && startsNextItem();
             default -> false;
         };
+    }
+
+    /** Returns whether the current name starts another item on a field's line, as in <code>{ a = 1  b = 2 }</code>. */
+    private boolean startsNextItem() {
+        Token previous = tokens.get(index - 1);
+        return previous.end() < current().start() && (isAtField() || endsOperand(previous.kind()));
+    }
+
+    static boolean endsOperand(TokenKind kind) {
+        return kind.isClosing() || kind == TokenKind.NUMBER || kind == TokenKind.NAME;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.cli.lsp.assist.sketch;
 
+import io.skep.cli.lsp.assist.sketch.CursorTarget.OnObjectKey;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnReference;
 import io.skep.cli.lsp.assist.sketch.CursorTarget.OnString;
 import io.skep.plans.hcl.lexer.Token;
@@ -9,12 +10,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Finds what the cursor is on in the value of a field, from the tokens before the cursor. Token 0 is the field's equals
  * sign, so the value starts at token 1.
  */
 final class ValueScanner {
+    /** The functions whose arguments have the same shape as their result. */
+    private static final Set<String> SHAPE_KEEPING_FUNCTIONS = Set.of("merge", "concat", "tomap", "tolist", "toset");
+
     private final String text;
     private final FieldSketch field;
     private final List<Token> tokens;
@@ -37,9 +44,17 @@ final class ValueScanner {
         return switch (innermost) {
             case HEREDOC_OPEN -> Optional.empty();
             case QUOTE_OPEN -> plainString(open.pop(), open);
-            case BRACE_OPEN -> isObjectKey(open.getFirst(), next) ? Optional.empty() : reference(next, open);
+            case BRACE_OPEN -> isObjectKey(open.getFirst(), next) ? objectKey(next, open) : reference(next, open);
             default -> reference(next, open);
         };
+    }
+
+    /** Returns whether the value is complete, and a space separates the cursor from it. */
+    boolean isBehindValue() {
+        Token last = tokens.getLast();
+        return last.end() < offset
+                && SketchReader.endsOperand(last.kind())
+                && openBefore(tokens.size()).isEmpty();
     }
 
     /**
@@ -110,17 +125,67 @@ final class ValueScanner {
         return startsEntry && !textAt(first).equals("for");
     }
 
-    private Optional<CursorTarget> reference(int index, Deque<Integer> open) {
-        boolean isOnName = kindAt(index) == TokenKind.NAME && tokens.get(index).start() <= offset;
-        if (!isOnName && followsOperand(index)) {
-            return Optional.empty();
+    private Optional<CursorTarget> objectKey(int index, Deque<Integer> open) {
+        int brace = open.pop();
+        List<String> path = new ArrayList<>();
+        int inner = brace;
+        for (int outer : open) {
+            if (kindAt(outer) == TokenKind.BRACE_OPEN) {
+                path.addFirst(keysOf(outer).headMap(inner).values().stream().reduce("", (_, later) -> later));
+            } else if (kindAt(outer) == TokenKind.BRACKET_OPEN) {
+                path.addFirst("");
+            } else if (kindAt(outer - 1) == TokenKind.NAME && !SHAPE_KEEPING_FUNCTIONS.contains(textAt(outer - 1))) {
+                return Optional.empty();
+            }
+            inner = outer;
         }
-        WordSketch word = isOnName
+        SortedMap<Integer, String> keys = keysOf(brace);
+        boolean isAlone = !isOnName(index) || !keys.containsKey(index);
+        if (!isAlone) {
+            keys.remove(index);
+        }
+        return Optional.of(new OnObjectKey(wordAt(index), field, path, List.copyOf(keys.values()), isAlone));
+    }
+
+    /** Returns the keys of the object that opens at token {@code brace}, by the index of their first token. */
+    private SortedMap<Integer, String> keysOf(int brace) {
+        SortedMap<Integer, String> keys = new TreeMap<>();
+        int depth = 0;
+        int entryStart = brace + 1;
+        for (int index = entryStart; index < tokens.size() && depth >= 0; index++) {
+            TokenKind kind = kindAt(index);
+            if (kind.isOpening()) {
+                depth++;
+            } else if (kind.isClosing()) {
+                depth--;
+            } else if (depth == 0 && (kind == TokenKind.NEWLINE || kind == TokenKind.COMMA)) {
+                entryStart = index + 1;
+            } else if (depth == 0 && (kind == TokenKind.ASSIGN || kind == TokenKind.COLON)) {
+                keys.put(entryStart, textAt(kindAt(entryStart) == TokenKind.QUOTE_OPEN ? entryStart + 1 : entryStart));
+            }
+        }
+        return keys;
+    }
+
+    private boolean isOnName(int index) {
+        return kindAt(index) == TokenKind.NAME && tokens.get(index).start() <= offset;
+    }
+
+    private WordSketch wordAt(int index) {
+        return isOnName(index)
                 ? new WordSketch(
                         textAt(index),
                         tokens.get(index).start(),
                         tokens.get(index).end())
                 : WordSketch.emptyAt(offset);
+    }
+
+    private Optional<CursorTarget> reference(int index, Deque<Integer> open) {
+        boolean isOnName = isOnName(index);
+        if (!isOnName && followsOperand(index)) {
+            return Optional.empty();
+        }
+        WordSketch word = wordAt(index);
         boolean isIndexed = kindAt(index - 1) == TokenKind.DOT && kindAt(index - 2) != TokenKind.NAME;
         boolean isCalled = isOnName && kindAt(index + 1) == TokenKind.PARENTHESIS_OPEN;
         return qualifiersBefore(index)
@@ -135,9 +200,8 @@ final class ValueScanner {
     }
 
     private boolean followsOperand(int index) {
-        TokenKind previous = kindAt(index - 1);
         boolean isKeyword = List.of("in", "if").contains(textAt(index - 1));
-        return previous.isClosing() || previous == TokenKind.NUMBER || (previous == TokenKind.NAME && !isKeyword);
+        return SketchReader.endsOperand(kindAt(index - 1)) && !isKeyword;
     }
 
     /**
