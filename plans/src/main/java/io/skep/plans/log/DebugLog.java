@@ -35,6 +35,10 @@ public final class DebugLog {
         sink = newSink;
     }
 
+    public static boolean isEnabled() {
+        return sink != null;
+    }
+
     /**
      * Starts timing a call, which is logged when it is closed.
      *

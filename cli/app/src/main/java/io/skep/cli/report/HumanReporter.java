@@ -17,6 +17,7 @@ import io.skep.cli.view.plan.PlanConclusion;
 import io.skep.cli.view.plan.PlanDetail;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
+import io.skep.cli.view.progress.LiveProgress;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.cli.warning.RemainingWork;
@@ -32,6 +33,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
@@ -46,6 +48,7 @@ public final class HumanReporter implements Reporter {
     private final PlanDetail detail;
     private final DiagnosticsView diagnosticsView;
     private final ProgressDisplay display;
+    private final Optional<TerminalWatch> terminalWatch;
 
     /** Makes the display update its elapsed times while no event arrives. */
     private final Ticker ticker;
@@ -57,7 +60,12 @@ public final class HumanReporter implements Reporter {
     private boolean hasPrintedPartOfPlan;
 
     public HumanReporter(
-            CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings, Advice advice) {
+            CommandContext context,
+            Terminal terminal,
+            PlanDetail detail,
+            boolean compactWarnings,
+            boolean plainProgress,
+            Advice advice) {
         this.advice = advice;
         this.components = context.components();
         this.detail = detail;
@@ -65,7 +73,9 @@ public final class HumanReporter implements Reporter {
                 new DiagnosticsView(terminal.style(), terminal.width().columns(), compactWarnings);
         this.style = terminal.style();
         this.width = terminal.width();
-        this.display = ProgressDisplay.of(terminal, context.out(), context.clock()::now);
+        this.display = ProgressDisplay.of(context, terminal, plainProgress);
+        this.terminalWatch =
+                display instanceof LiveProgress live ? Optional.of(new TerminalWatch(live)) : Optional.empty();
         this.ticker = Ticker.start(display, terminal.tickInterval());
         this.err = context.err();
     }
@@ -156,7 +166,7 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void readBack(List<RunFinding> findings, List<String> remedies) {
-        display.print("\n" + FindingsView.render(findings, style::red, detail == PlanDetail.FULL)
+        display.print("\n" + FindingsView.render(findings, style::red, detail == PlanDetail.FULL, width)
                 + remedies.stream()
                         .map(remedy -> width.wrapMessage(remedy) + "\n")
                         .collect(Collectors.joining()));
@@ -198,5 +208,6 @@ public final class HumanReporter implements Reporter {
     public void close() {
         ticker.close();
         display.close();
+        terminalWatch.ifPresent(TerminalWatch::close);
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.cli.report;
 
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.progress.LiveProgress;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;
@@ -41,6 +42,10 @@ public final class InterruptHandler implements EventListener {
         if (activeRefreshes.get() > 0) {
             applyThread.interrupt();
         } else if (stopSignal.requestCount() > 2) {
+            if (delegate instanceof LiveProgress display) {
+                // A halt runs no shutdown hook.
+                display.close();
+            }
             Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number());
         }
     }

@@ -1,11 +1,13 @@
 package io.skep.cli.report;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Runs a handler on Ctrl-C and SIGTERM instead of exiting the JVM, until it is closed.
@@ -53,6 +55,33 @@ public final class Signals implements AutoCloseable {
     /** Calls an action on a JVM thread whenever the process continues, as after Ctrl-Z and {@code fg}. */
     public static Subscription onContinue(Runnable action) {
         return subscribe("CONT", action);
+    }
+
+    /** Handles Ctrl-Z. The action must run its argument, which stops the process and returns when it continues. */
+    public static Subscription onSuspend(Consumer<Runnable> action) {
+        return subscribe("TSTP", () -> action.accept(Signals::suspend));
+    }
+
+    /** Java cannot raise a signal that it does not handle, so a shell sends it. */
+    private static void suspend() {
+        try {
+            Object handler =
+                    setHandler("TSTP", load("SignalHandler").getField("SIG_DFL").get(null));
+            try {
+                new ProcessBuilder(
+                                "/bin/sh",
+                                "-c",
+                                "kill -TSTP " + ProcessHandle.current().pid())
+                        .start()
+                        .waitFor();
+            } finally {
+                setHandler("TSTP", handler);
+            }
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot suspend skep", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static Subscription subscribe(String name, Runnable action) {

@@ -107,6 +107,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                                 context.terminal().apply(outputOptions.noColor()),
                                 outputOptions.planDetail(),
                                 outputOptions.compactWarnings(),
+                                outputOptions.plainProgress(),
                                 skep.advice());
                 CommandSession session = new CommandSession(skep, options, reporter)) {
             try {
@@ -354,7 +355,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     private static boolean isAboutProviderConfiguration(Event event) {
         return (event instanceof Event.RefreshStarted(Address started) && started.is(Kinds.PROVIDER))
-                || (event instanceof Event.RefreshFinished(Address finished, var _) && finished.is(Kinds.PROVIDER));
+                || (event instanceof Event.RefreshFinished(Address finished, var _, var _)
+                        && finished.is(Kinds.PROVIDER));
     }
 
     /** Runs an action under one state lock, which the operations that it starts then share. */

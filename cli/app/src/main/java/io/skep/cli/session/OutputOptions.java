@@ -1,8 +1,10 @@
 package io.skep.cli.session;
 
 import io.skep.cli.view.plan.PlanDetail;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that control the output and prompts of a long-running command. */
 public final class OutputOptions {
@@ -24,8 +26,29 @@ public final class OutputOptions {
             description = "Whether to prompt for input; false fails instead.")
     private boolean input;
 
+    @Option(
+            names = "--progress",
+            paramLabel = "auto|plain",
+            converter = ProgressModeConverter.class,
+            description = "With plain, print a line for each step on a terminal too.")
+    private String progress = "auto";
+
     @Mixin
     private final ViewOptions view = new ViewOptions();
+
+    static final class ProgressModeConverter implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            return switch (value) {
+                case "auto", "plain" -> value;
+                default -> throw new TypeConversionException("expected auto or plain, but found \"" + value + "\"");
+            };
+        }
+    }
+
+    boolean plainProgress() {
+        return progress.equals("plain");
+    }
 
     PlanDetail planDetail() {
         return view.planDetail();

@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.OptionSpec;
 public enum SessionFlags {
     /** It refreshes, or works on several hosts at once. */
     PARALLELISM("--parallelism"),
-    /** It takes the state's lock. */
-    LOCKING("--lock", "--lock-timeout"),
+    /** It takes the state's lock, as every command that runs steps does. */
+    LOCKING("--lock", "--lock-timeout", "--progress"),
     /** It may ask a question. */
     INPUT("--input"),
     /** It shows the impact and the hazards of the steps that it has chosen. */

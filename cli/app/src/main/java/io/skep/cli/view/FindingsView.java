@@ -2,10 +2,20 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.core.state.RunFinding.Happening;
+import io.skep.plans.core.state.RunFinding.Thing;
 import io.skep.plans.core.state.RunFinding.Verdict;
+import io.skep.plans.text.Wording;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Renders what an apply really restarted, moved or left out of service, for the apply's own output and for {@code skep
@@ -14,6 +24,13 @@ import java.util.function.UnaryOperator;
 public final class FindingsView {
 
     private static final int MAX_PLAIN_LINES = 20;
+    private static final int MAX_NAMES = 5;
+
+    /** Puts worker-2 before worker-10. */
+    private static final Comparator<String> BY_NAME_AND_INDEX = Comparator.comparing(
+                    (String name) -> name.replaceFirst("\\d+$", ""))
+            .thenComparingInt(String::length)
+            .thenComparing(Comparator.naturalOrder());
 
     /** What needs the user's attention comes last, where it stays on the screen. */
     private static final List<Verdict> ORDER = List.of(
@@ -27,7 +44,8 @@ public final class FindingsView {
      * @param alarming highlights a heading that needs the user's attention
      * @param full whether to list every finding, instead of shortening the lists that need no attention
      */
-    public static String render(List<RunFinding> findings, UnaryOperator<String> alarming, boolean full) {
+    public static String render(
+            List<RunFinding> findings, UnaryOperator<String> alarming, boolean full, TextWidth width) {
         StringBuilder out = new StringBuilder();
         for (Verdict verdict : ORDER) {
             List<RunFinding> group = findings.stream()
@@ -38,17 +56,59 @@ public final class FindingsView {
             }
             out.append(isAlarm(verdict) ? alarming.apply(heading(verdict)) : heading(verdict))
                     .append('\n');
-            int shown = full || isAlarm(verdict) ? group.size() : Math.min(group.size(), MAX_PLAIN_LINES);
-            for (RunFinding finding : group.subList(0, shown)) {
-                out.append("  ")
-                        .append(ControlCharacters.escapeName(finding.message()))
+            List<String> lines = full || verdict != Verdict.PLANNED
+                    ? group.stream().map(RunFinding::message).toList()
+                    : condense(group);
+            int shown = full || isAlarm(verdict) ? lines.size() : Math.min(lines.size(), MAX_PLAIN_LINES);
+            for (String line : lines.subList(0, shown)) {
+                out.append(width.wrapLine("  " + ControlCharacters.escapeName(line), "  "))
                         .append('\n');
             }
-            if (shown < group.size()) {
-                out.append("  and ").append(group.size() - shown).append(" more, which `skep history RUN` lists\n");
+            if (shown < lines.size()) {
+                out.append("  and ").append(lines.size() - shown).append(" more, which `skep history RUN` lists\n");
             }
         }
         return out.toString();
+    }
+
+    /** Says once what happened to several hosts, and leaves out that a deleted machine's node is gone. */
+    private static List<String> condense(List<RunFinding> findings) {
+        Set<String> deleted = findings.stream()
+                .filter(finding -> is(finding, Thing.MACHINE, Happening.REMOVED))
+                .map(RunFinding::name)
+                .collect(Collectors.toSet());
+        Map<String, List<RunFinding>> alike = findings.stream()
+                .filter(finding -> !(is(finding, Thing.NODE, Happening.REMOVED) && deleted.contains(finding.name())))
+                .collect(Collectors.groupingBy(
+                        finding -> plural(finding).orElse(finding.message()), LinkedHashMap::new, Collectors.toList()));
+        return alike.values().stream().map(FindingsView::describe).toList();
+    }
+
+    private static String describe(List<RunFinding> alike) {
+        List<String> names =
+                alike.stream().map(RunFinding::name).sorted(BY_NAME_AND_INDEX).toList();
+        return plural(alike.getFirst())
+                .filter(_ -> alike.size() > 1)
+                .map(clause -> alike.size() + " " + clause + ": " + Wording.list(names, MAX_NAMES))
+                .orElse(alike.getFirst().message());
+    }
+
+    private static Optional<String> plural(RunFinding finding) {
+        String things = HistoryJson.name(finding.kind()) + "s";
+        if (!Set.of(Thing.MACHINE, Thing.ENGINE, Thing.NODE).contains(finding.kind())) {
+            return Optional.empty();
+        }
+        return switch (finding.event()) {
+            case RESTARTED -> Optional.of(things + " restarted");
+            case STOPPED -> Optional.of(things + " stopped");
+            case DRAINED -> Optional.of(things + " were drained, and stay so");
+            case REMOVED -> Optional.of(things + (finding.kind() == Thing.MACHINE ? " were deleted" : " were removed"));
+            case MOVED, DISCONNECTED, DOWN, KEPT, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static boolean is(RunFinding finding, Thing kind, Happening event) {
+        return finding.kind() == kind && finding.event() == event;
     }
 
     private static boolean isAlarm(Verdict verdict) {

@@ -3,6 +3,7 @@ package io.skep.cli.view;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.Table;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunRecord;
@@ -78,7 +79,9 @@ public record HistoryView(Instant now, String invocation) {
         text.append(
                 run.findings().isEmpty()
                         ? ""
-                        : "\n" + FindingsView.render(run.findings(), UnaryOperator.identity(), /* full= */ true));
+                        : "\n"
+                                + FindingsView.render(
+                                        run.findings(), UnaryOperator.identity(), /* full= */ true, TextWidth.PIPE));
         failures.forEach(failure -> text.append("\nError: " + failure.address() + ": " + failure.error() + "\n"));
         return text.toString().stripTrailing();
     }

@@ -433,6 +433,8 @@ public final class SimulationHarness implements AutoCloseable {
                     Event.StepCompleted _,
                     Event.ChangeCompleted _,
                     Event.ReadProgress _,
+                    Event.PhaseEntered _,
+                    Event.StepsPlanned _,
                     Event.Stopping _ -> {}
         }
     }

@@ -16,6 +16,7 @@ import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.Journal;
@@ -129,6 +130,7 @@ public final class ApplyOperation {
         try (StateLock _ = context.store().lock(name, context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
+            enter(Event.ApplyPhase.STALE_CHECK);
             boolean reusesRefresh = planned.isPresent() && canReuseRefresh(plan);
             RefreshSnapshot refresh = reusesRefresh ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             if (!plan.isCommand()) {
@@ -145,6 +147,7 @@ public final class ApplyOperation {
                 if (context.parallelism() == 1) {
                     boundedReadBack.awaitBaseline();
                 }
+                enter(Event.ApplyPhase.PREFLIGHT);
                 checkPreflight(plan, state, refresh);
                 boundedReadBack.awaitBaseline();
                 Execution execution = new Execution(plan, stored, state, refresh);
@@ -152,7 +155,13 @@ public final class ApplyOperation {
             }
         } catch (JournalWriter.WriteException e) {
             throw e.unwrap();
+        } finally {
+            enter(Event.ApplyPhase.IDLE);
         }
+    }
+
+    private void enter(Event.ApplyPhase phase) {
+        context.listener().onEvent(new Event.PhaseEntered(phase));
     }
 
     /**
@@ -302,8 +311,10 @@ public final class ApplyOperation {
         ApplyResult run(BoundedReadBack boundedReadBack) {
             Journal journal = context.store().openJournal(stored, plan.topology(), PlanFile.checksum(plan, json));
             JournalWriter writer = recordStart(journal);
+            announceSteps();
             PlanExecutor.ExecutionResult result = executeSteps(writer);
             recordEnd(writer, result);
+            enter(Event.ApplyPhase.READ_BACK);
             List<RunFinding> findings = boundedReadBack.findings(reach(result), context.redactor());
             journal.report(findings);
             journal.close(writer.state());
@@ -324,6 +335,18 @@ public final class ApplyOperation {
 
         private List<PlannedStep> steps(Predicate<String> ids) {
             return plan.steps().stream().filter(step -> ids.test(step.id())).toList();
+        }
+
+        private void announceSteps() {
+            List<Event.UpcomingStep> upcoming = plan.steps().stream()
+                    .map(planned -> new Event.UpcomingStep(
+                            planned.id(), planned.step(), planned.step().titleGiven(planned.effects())))
+                    .toList();
+            SortedMap<Address, String> symbols = new TreeMap<>();
+            if (!plan.isCommand()) {
+                plan.changes().forEach(change -> symbols.put(change.address(), change.symbol()));
+            }
+            context.listener().onEvent(new Event.StepsPlanned(upcoming, symbols));
         }
 
         private JournalWriter recordStart(Journal journal) {

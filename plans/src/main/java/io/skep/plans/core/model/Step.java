@@ -40,6 +40,11 @@ public interface Step {
     /** Returns an imperative description without a final period, such as {@code Install Docker Engine on bravo}. */
     String title();
 
+    /** Returns the title to show while the step runs. Its planned effects may tell that it has less to do than {@link #title} says. */
+    default String titleGiven(List<Effect> effects) {
+        return title();
+    }
+
     /**
      * Performs the operation and returns the outputs that it learned about its resource, or {@link Entries#NONE}.
      * Called on a virtual thread after all its predecessors have completed, and never concurrently with itself. Waits

@@ -242,12 +242,14 @@ public final class Refresher {
         private Observed readWithEvents(Address address) throws InterruptedException {
             Instant start = context.clock().now();
             context.listener().onEvent(new Event.RefreshStarted(address));
+            boolean isNew = !state.resources().containsKey(address);
             try {
                 Optional<Resource> resource = Optional.ofNullable(desired.get(address));
                 RefreshTarget target = target(address, resource);
                 Observed observation = resource.isPresent() && Kinds.isFromProvider(address.kind())
                         ? readOnce(resource.get(), target)
                         : read(address, target);
+                isNew &= !(observation instanceof Observed.Present);
                 if (observation instanceof Observed.Present present && readStored) {
                     target.stored().ifPresent(stored -> context.redactor().registerObserved(present.values(), stored));
                 }
@@ -260,7 +262,7 @@ public final class Refresher {
             } finally {
                 context.listener()
                         .onEvent(new Event.RefreshFinished(
-                                address, Duration.between(start, context.clock().now())));
+                                address, Duration.between(start, context.clock().now()), isNew));
             }
         }
 

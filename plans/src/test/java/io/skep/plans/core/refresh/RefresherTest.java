@@ -58,7 +58,7 @@ class RefresherTest {
                                 requireNonNull(desired.get(address)).dependencies()))
                         .as("%s", address)
                         .isTrue();
-            } else if (event instanceof Event.RefreshFinished(Address address, Duration _)) {
+            } else if (event instanceof Event.RefreshFinished(Address address, Duration _, boolean _)) {
                 finished.add(address);
             }
             assertThat(started.size() - finished.size()).isLessThanOrEqualTo(fixture.parallelism);

@@ -67,6 +67,12 @@ public record InstallEngine(
                         .orElse("") + "on " + address.label();
     }
 
+    /** An installation starts or restarts the engine, so a step without effects has found the right one running. */
+    @Override
+    public String titleGiven(List<Effect> effects) {
+        return effects.isEmpty() ? "Check the installed Docker Engine on " + address.label() : title();
+    }
+
     @Override
     public List<Effect> effects(PlanContext context) {
         if (!previousVersion.isEmpty() && EnginePart.isRunning(address, context)) {

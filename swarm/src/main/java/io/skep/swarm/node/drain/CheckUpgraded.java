@@ -63,7 +63,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
         if (!reason.isEmpty()) {
             throw new UserError(
                     reason.replaceFirst("\\.$", "") + ". The node accepts tasks again. The upgrade has stopped",
-                    NextStep.manual("Fix the cause, or set the previous version in the topology."));
+                    NextStep.manual("Fix the cause, or revert the engine's change in the topology."));
         }
         return verify(context, ADVICE);
     }

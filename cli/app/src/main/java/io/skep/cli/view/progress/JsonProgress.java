@@ -144,7 +144,7 @@ public final class JsonProgress implements ProgressDisplay {
                         address + ": Refreshing state...",
                         "refresh_start",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
-            case Event.RefreshFinished(Address address, Duration _) ->
+            case Event.RefreshFinished(Address address, Duration _, boolean _) ->
                 writeLine(
                         "info",
                         address + ": Refresh complete",
@@ -164,6 +164,7 @@ public final class JsonProgress implements ProgressDisplay {
                         JsonWriter.object().with("step", step.title()));
             case Event.ChangeCompleted(Address address, String _) ->
                 printHook("info", "apply_complete", address, "done", JsonWriter.object());
+            case Event.PhaseEntered _, Event.StepsPlanned _ -> {}
             case Event.ReadProgress(String line) -> writeLine("info", line, "log", JsonWriter.object());
             case Event.Stopping(int stillRunning) ->
                 writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());

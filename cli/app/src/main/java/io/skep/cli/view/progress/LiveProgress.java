@@ -2,129 +2,206 @@ package io.skep.cli.view.progress;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
-import io.skep.cli.terminal.DurationFormat;
-import io.skep.cli.terminal.EscapingWriter;
+import io.skep.cli.terminal.TextCells;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.terminal.WindowSize;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * Shows progress in an interactive terminal: one line for each running step, redrawn below the finished output. Line
- * wrapping is disabled while these lines are drawn, so that each occupies one row even if the window is narrow or
- * resized.
+ * Shows progress in an interactive terminal: one line for each host and service, which changes in place. The notes, the failures and
+ * a summary stay. Nothing is drawn while skep neither reads nor runs steps, so a command may then ask a question.
  */
 public final class LiveProgress implements ProgressDisplay {
-    private static final int MAX_ROWS = 16;
     private static final String SPINNER = "|/-\\";
-    private static final String NO_WRAP = "\u001b[?7l";
-    private static final String WRAP = "\u001b[?7h";
-    private static final String CLEAR_BELOW = "\r\u001b[J";
 
-    private final PrintWriter out;
+    private final LiveRegion region;
     private final AnsiStyle style;
+    private final Supplier<WindowSize> measurement;
+    private final UnaryOperator<String> redaction;
     private final InstantSource clock;
-    private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
+    private final StepNarration narration = new StepNarration();
+    private final HostNotes hostNotes = new HostNotes();
 
-    /** The number of live rows now on screen, which the next draw erases. */
-    private int drawnRows;
-
+    private Optional<ProgressBoard> board = Optional.empty();
+    private Optional<WindowSize> measured = Optional.empty();
     private int spinnerFrame;
     private boolean closed;
 
-    public LiveProgress(PrintWriter out, AnsiStyle style, TextWidth width, InstantSource clock) {
-        this.out = EscapingWriter.unescaped(out);
+    /**
+     * Creates a display.
+     *
+     * @param measurement is called when the size is first needed, and after a resize
+     * @param redaction removes secrets from a line before it is cut, since the writer would not recognize half of one
+     */
+    public LiveProgress(
+            PrintWriter out,
+            AnsiStyle style,
+            Supplier<WindowSize> measurement,
+            UnaryOperator<String> redaction,
+            InstantSource clock) {
+        this.region = new LiveRegion(out);
         this.style = style;
+        this.measurement = measurement;
+        this.redaction = redaction;
         this.clock = clock;
-        this.messages = new StepMessages(style, width);
     }
 
     @Override
     public synchronized void onEvent(Event event) {
-        running.track(event, clock.instant());
+        Instant now = clock.instant();
+        if (event instanceof Event.PhaseEntered) {
+            printRefreshSummary();
+        }
+        running.track(event, now);
+        narration.track(event);
+        board.ifPresent(rows -> rows.track(event, now));
         switch (event) {
-            case Event.RefreshStarted _, Event.RefreshFinished _, Event.StepStarted _, Event.ChangeCompleted _ -> {}
+            case Event.RefreshStarted _,
+                    Event.RefreshFinished _,
+                    Event.StepStarted _,
+                    Event.StepCompleted _,
+                    Event.ChangeCompleted _ -> {}
+            case Event.StepsPlanned plan -> board = Optional.of(new ProgressBoard(plan, narration, now));
+            case Event.PhaseEntered _ -> finishBoard();
             case Event.StepProgress progress ->
-                messages.persistentLine(progress).ifPresent(this::draw);
-            case Event.StepCompleted completed -> draw(messages.completed(completed));
-            case Event.StepFailed failed -> draw(messages.failed(failed));
-            case Event.ReadProgress(String line) -> draw(line);
-            case Event.Stopping stopping -> draw(messages.stopping(stopping));
+                narration.takeRemark(progress).ifPresent(line -> remark(progress.step(), line));
+            case Event.StepFailed failed -> print(messages().failed(failed));
+            case Event.ReadProgress read -> narration.takeRemark(read).ifPresent(this::printWrapped);
+            case Event.Stopping stopping -> print(messages().stopping(stopping));
+        }
+        if (board.isEmpty() && !running.isReading()) {
+            // At the next tick, a question may be on the screen already.
+            region.erase();
         }
     }
 
     @Override
     public synchronized void print(String text) {
-        draw(text);
+        printRefreshSummary();
+        if (!text.isEmpty()) {
+            region.print(ControlCharacters.escape(text.stripTrailing(), () -> style == AnsiStyle.COLORED));
+        }
+        draw();
     }
 
     @Override
     public synchronized void tick() {
         spinnerFrame++;
-        draw(/* finishedText= */ "");
+        draw();
+    }
+
+    /** Makes the next frame fit the window's new size. */
+    public synchronized void resized() {
+        measured = Optional.empty();
+    }
+
+    /** Leaves the terminal to the shell while the action runs. */
+    public synchronized void hideDuring(Runnable suspension) {
+        region.erase();
+        suspension.run();
+        resized();
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        draw(/* finishedText= */ "");
+        region.erase();
+        printRefreshSummary();
+        finishBoard();
     }
 
-    /**
-     * Erases the live rows, prints any finished text in their place, and draws the live rows again below it.
-     *
-     * @param finishedText text that stays on screen, or an empty string to redraw only
-     */
-    private void draw(String finishedText) {
+    private void remark(Step step, String line) {
+        ProgressSubject subject = ProgressSubject.of(step);
+        if (subject.isHost() && line.startsWith("note: ")) {
+            hostNotes.add(subject, line);
+        } else {
+            print(messages().remark(subject.label(), redaction.apply(line)));
+        }
+    }
+
+    private void finishBoard() {
+        List<String> lasting = new ArrayList<>(hostNotes.lines());
+        board.ifPresent(rows -> lasting.addAll(rows.summary()));
+        board = Optional.empty();
+        hostNotes.clear();
+        lasting.forEach(this::printWrapped);
+    }
+
+    private void printWrapped(String line) {
+        print(width().wrapLine(redaction.apply(line), "  "));
+    }
+
+    private void printRefreshSummary() {
+        running.takeRefreshSummary(clock.instant()).ifPresent(region::print);
+    }
+
+    private void draw() {
+        if (closed) {
+            return;
+        }
         Instant now = clock.instant();
-        StringBuilder frame = new StringBuilder();
-        if (drawnRows > 0) {
-            frame.append("\u001b[").append(drawnRows).append('A').append(CLEAR_BELOW);
-        }
-        if (closed || !finishedText.isEmpty() || !running.steps().isEmpty()) {
-            running.takeRefreshSummary(now)
-                    .ifPresent(line -> frame.append(escape(line)).append('\n'));
-        }
-        if (!finishedText.isEmpty()) {
-            frame.append(escape(finishedText.stripTrailing())).append('\n');
-        }
-        List<String> lines = closed ? List.of() : liveLines(now);
-        lines.forEach(
-                line -> frame.append(NO_WRAP).append(escape(line)).append(WRAP).append('\n'));
-        drawnRows = lines.size();
-        if (!frame.isEmpty()) {
-            out.print(frame);
-            out.flush();
+        if (board.isPresent()) {
+            region.draw(boardLines(board.get(), now));
+        } else if (running.isReading()) {
+            region.draw(List.of(spinner() + " " + fit(running.readProgress(now))));
         }
     }
 
-    private String escape(String text) {
-        return ControlCharacters.escape(text, () -> style == AnsiStyle.COLORED);
-    }
+    private List<String> boardLines(ProgressBoard rows, Instant now) {
+        // The cursor, the total and the last line that stays take one row each.
+        int room = Math.max(0, window().rows() - 3);
+        List<String> notes = hostNotes.lines();
+        List<String> latestNotes = notes.subList(Math.max(0, notes.size() - room / 5), notes.size());
+        List<ProgressRow> visible = rows.visibleRows(room - latestNotes.size());
+        int labelCells = Math.min(rows.widestLabel(), window().columns() / 3);
 
-    private List<String> liveLines(Instant now) {
-        String spinner = style.cyan(String.valueOf(SPINNER.charAt(spinnerFrame % SPINNER.length())));
         List<String> lines = new ArrayList<>();
-        if (running.isRefreshing()) {
-            lines.add(spinner + " " + running.refreshProgress(now));
-        }
-        List<RunningSteps.RunningStep> steps = running.steps();
-        steps.stream().limit(MAX_ROWS).forEach(runningStep -> lines.add(spinner + " " + formatRow(runningStep, now)));
-        if (steps.size() > MAX_ROWS) {
-            lines.add("  and " + (steps.size() - MAX_ROWS) + " more");
-        }
+        latestNotes.forEach(note -> lines.add(fit(note)));
+        visible.forEach(row -> lines.add(rowLine(row, labelCells, now)));
+        lines.add(style.bold(fit(rows.total(visible.size(), now))));
         return lines;
     }
 
-    private String formatRow(RunningSteps.RunningStep runningStep, Instant now) {
-        String elapsed = DurationFormat.elapsed(Duration.between(runningStep.startedAt(), now));
-        String lastOutput = runningStep.lastOutput().isEmpty() ? "" : "  " + style.faint(runningStep.lastOutput());
-        return style.bold(ControlCharacters.escapeName(runningStep.step().address()) + ":") + " "
-                + StepMessages.title(runningStep.step()) + "  " + elapsed + lastOutput;
+    private String rowLine(ProgressRow row, int labelCells, Instant now) {
+        String text = fit(TextCells.pad(row.subject().label(), labelCells) + " " + row.columns(now));
+        return switch (row.status()) {
+            case RUNNING -> spinner() + " " + text;
+            case FAILED -> style.red("! " + text);
+            case DONE -> "  " + style.green(text);
+            case UNFINISHED, NOT_STARTED -> "  " + style.faint(text);
+        };
+    }
+
+    /** Leaves room for the spinner, and leaves the last column free. */
+    private String fit(String text) {
+        return TextCells.clip(ControlCharacters.escapeName(redaction.apply(text)), window().columns() - 3);
+    }
+
+    private String spinner() {
+        return style.cyan(String.valueOf(SPINNER.charAt(spinnerFrame % SPINNER.length())));
+    }
+
+    private StepMessages messages() {
+        return new StepMessages(style, width(), narration);
+    }
+
+    private TextWidth width() {
+        return TextWidth.ofTerminal(window().columns());
+    }
+
+    private WindowSize window() {
+        WindowSize size = measured.orElseGet(measurement);
+        measured = Optional.of(size);
+        return size;
     }
 }

@@ -20,28 +20,40 @@ public final class PlainProgress implements ProgressDisplay {
     private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
 
-    /** When the current refresh began or last printed its progress. {@code Instant.MAX} between refreshes. */
-    private Instant refreshShownAt = Instant.MAX;
+    private final StepNarration narration = new StepNarration();
 
     public PlainProgress(PrintWriter out, AnsiStyle style, TextWidth width, InstantSource clock) {
         this.out = out;
         this.clock = clock;
-        this.messages = new StepMessages(style, width);
+        this.messages = new StepMessages(style, width, narration);
     }
 
     @Override
     public synchronized void onEvent(Event event) {
         Instant now = clock.instant();
+        if (event instanceof Event.PhaseEntered) {
+            printRefreshSummary();
+        }
         running.track(event, now);
+        narration.track(event);
         switch (event) {
-            case Event.RefreshStarted _ -> refreshShownAt = refreshShownAt.equals(Instant.MAX) ? now : refreshShownAt;
-            case Event.RefreshFinished _, Event.ChangeCompleted _ -> {}
+            case Event.RefreshStarted _,
+                    Event.RefreshFinished _,
+                    Event.ChangeCompleted _,
+                    Event.PhaseEntered _,
+                    Event.StepsPlanned _ -> {}
             case Event.StepProgress progress ->
-                messages.persistentLine(progress).ifPresent(this::printLine);
-            case Event.StepStarted started -> printLine(messages.started(started));
-            case Event.StepCompleted completed -> printLine(messages.completed(completed));
+                narration
+                        .takeRemark(progress)
+                        .ifPresent(line -> printLine(
+                                messages.remark(progress.step().address().toString(), line)));
+            case Event.StepStarted started
+            when narration.isShown(started.step()) -> printLine(messages.started(started));
+            case Event.StepCompleted completed
+            when narration.isShown(completed.step()) -> printLine(messages.completed(completed));
+            case Event.StepStarted _, Event.StepCompleted _ -> {}
             case Event.StepFailed failed -> printLine(messages.failed(failed));
-            case Event.ReadProgress(String line) -> printLine(line);
+            case Event.ReadProgress read -> narration.takeRemark(read).ifPresent(this::printLine);
             case Event.Stopping stopping -> printLine(messages.stopping(stopping));
         }
     }
@@ -54,10 +66,7 @@ public final class PlainProgress implements ProgressDisplay {
     @Override
     public synchronized void tick() {
         Instant now = clock.instant();
-        if (running.isRefreshing() && !refreshShownAt.plus(HEARTBEAT_INTERVAL).isAfter(now)) {
-            refreshShownAt = now;
-            out.println(running.refreshProgress(now));
-        }
+        running.takeOverdueRead(HEARTBEAT_INTERVAL, now).ifPresent(out::println);
         running.takeOverdue(HEARTBEAT_INTERVAL, now)
                 .forEach(runningStep -> out.println(
                         messages.stillRunning(runningStep, Duration.between(runningStep.startedAt(), now))));
@@ -77,9 +86,6 @@ public final class PlainProgress implements ProgressDisplay {
     }
 
     private void printRefreshSummary() {
-        running.takeRefreshSummary(clock.instant()).ifPresent(line -> {
-            refreshShownAt = Instant.MAX;
-            out.println(line);
-        });
+        running.takeRefreshSummary(clock.instant()).ifPresent(out::println);
     }
 }

@@ -1,9 +1,10 @@
 package io.skep.cli.view.progress;
 
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.Terminal;
+import io.skep.cli.terminal.WindowSize;
 import io.skep.plans.core.runtime.EventListener;
-import java.io.PrintWriter;
-import java.time.InstantSource;
+import io.skep.plans.log.DebugLog;
 
 /**
  * Shows the progress of a refresh or an apply. Events may arrive from any thread.
@@ -23,10 +24,18 @@ public interface ProgressDisplay extends EventListener, AutoCloseable {
     @Override
     void close();
 
-    /** Returns live progress for an interactive terminal, and plain lines for anything else. */
-    static ProgressDisplay of(Terminal terminal, PrintWriter out, InstantSource clock) {
-        return terminal.interactiveOutput()
-                ? new LiveProgress(out, terminal.style(), terminal.width(), clock)
-                : new PlainProgress(out, terminal.style(), terminal.width(), clock);
+    /** Returns live progress for an interactive terminal, unless plain lines are requested or a debug log runs through it. */
+    static ProgressDisplay of(CommandContext context, Terminal terminal, boolean plain) {
+        boolean logsToTerminal = DebugLog.isEnabled()
+                && context.environment().getOrDefault("SKEP_LOG_PATH", "").isBlank();
+        if (plain || logsToTerminal || !terminal.interactiveOutput()) {
+            return new PlainProgress(context.out(), terminal.style(), terminal.width(), context.clock()::now);
+        }
+        return new LiveProgress(
+                context.out(),
+                terminal.style(),
+                () -> WindowSize.measure().orElse(WindowSize.DEFAULT),
+                context.redactor()::redactOwn,
+                context.clock()::now);
     }
 }

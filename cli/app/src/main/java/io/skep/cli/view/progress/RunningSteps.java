@@ -37,6 +37,9 @@ final class RunningSteps {
     private final Map<String, RunningStep> steps = new LinkedHashMap<>();
     private int refreshesStarted;
     private int refreshesFinished;
+    private int existingResources;
+    private Duration refreshShownAfter = Duration.ZERO;
+    private Event.ApplyPhase phase = Event.ApplyPhase.IDLE;
     private Optional<Instant> refreshStartedAt = Optional.empty();
 
     void track(Event event, Instant now) {
@@ -45,13 +48,23 @@ final class RunningSteps {
                 refreshStartedAt = refreshStartedAt.or(() -> Optional.of(now));
                 refreshesStarted++;
             }
-            case Event.RefreshFinished _ -> refreshesFinished++;
+            case Event.RefreshFinished finished -> {
+                refreshesFinished++;
+                existingResources += finished.isNew() ? 0 : 1;
+            }
+            case Event.PhaseEntered entered -> {
+                resetRefresh();
+                phase = entered.phase();
+                if (phase == Event.ApplyPhase.READ_BACK) {
+                    refreshStartedAt = Optional.of(now);
+                }
+            }
             case Event.StepStarted(String id, Step step) -> steps.put(id, new RunningStep(step, now, now, ""));
             case Event.StepProgress(String id, Step _, String line) ->
                 steps.computeIfPresent(id, (_, running) -> running.withOutput(TextSanitizer.lastLine(line)));
             case Event.StepCompleted(String id, Step _, Duration _) -> steps.remove(id);
             case Event.StepFailed(String id, Step _, String _, Duration _) -> steps.remove(id);
-            case Event.ChangeCompleted _, Event.ReadProgress _, Event.Stopping _ -> {}
+            case Event.ChangeCompleted _, Event.ReadProgress _, Event.Stopping _, Event.StepsPlanned _ -> {}
         }
     }
 
@@ -73,30 +86,54 @@ final class RunningSteps {
         return overdue;
     }
 
-    boolean isRefreshing() {
-        return refreshesStarted > refreshesFinished;
+    boolean isReading() {
+        return refreshesStarted > refreshesFinished || phase == Event.ApplyPhase.READ_BACK;
     }
 
-    /** Returns the progress of a running refresh, such as {@code Refreshing 11 resources, 4 done [3s]}. */
-    String refreshProgress(Instant now) {
-        return "Refreshing " + Wording.count(refreshesStarted, "resource") + ", " + refreshesFinished + " done ["
-                + DurationFormat.elapsed(refreshDuration(now)) + "]";
+    /** Returns what the running reads are for, such as {@code Refreshing, 4 resources done [3s]}. */
+    String readProgress(Instant now) {
+        String activity = switch (phase) {
+            case IDLE ->
+                existingResources == 0
+                        ? "Refreshing"
+                        : "Refreshing, " + Wording.count(existingResources, "resource") + " done";
+            case STALE_CHECK -> "Checking that the plan is still current";
+            case PREFLIGHT -> "Checking " + Wording.count(refreshesStarted, "host") + " before the first step";
+            case READ_BACK -> "Reading back what has changed";
+        };
+        return activity + " [" + DurationFormat.elapsed(refreshDuration(now)) + "]";
     }
 
     /**
      * Returns the summary of a finished refresh, such as {@code Refreshed 11 resources in 1.2s.}, and resets the
-     * counters. Returns empty if nothing was refreshed or the refresh is still running.
+     * counters. Returns empty if nothing exists yet, if the refresh is still running, and for the reads of an apply.
      */
     Optional<String> takeRefreshSummary(Instant now) {
-        if (refreshesFinished == 0 || isRefreshing()) {
+        if (refreshesFinished == 0 || isReading()) {
             return Optional.empty();
         }
-        String line = "Refreshed " + Wording.count(refreshesFinished, "resource") + " in "
+        boolean isNews = existingResources > 0 && phase == Event.ApplyPhase.IDLE;
+        String line = "Refreshed " + Wording.count(existingResources, "resource") + " in "
                 + DurationFormat.total(refreshDuration(now)) + ".";
+        resetRefresh();
+        return isNews ? Optional.of(line) : Optional.empty();
+    }
+
+    /** Returns the progress of reads that have not been shown for the given interval, and marks them as shown. */
+    Optional<String> takeOverdueRead(Duration interval, Instant now) {
+        if (!isReading() || refreshDuration(now).minus(refreshShownAfter).compareTo(interval) < 0) {
+            return Optional.empty();
+        }
+        refreshShownAfter = refreshDuration(now);
+        return Optional.of(readProgress(now));
+    }
+
+    private void resetRefresh() {
         refreshesStarted = 0;
         refreshesFinished = 0;
+        existingResources = 0;
         refreshStartedAt = Optional.empty();
-        return Optional.of(line);
+        refreshShownAfter = Duration.ZERO;
     }
 
     private Duration refreshDuration(Instant now) {

@@ -10,44 +10,36 @@ import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Formats the messages about steps that the live and plain displays share. */
 final class StepMessages {
     private final AnsiStyle style;
     private final TextWidth width;
+    private final StepNarration narration;
 
-    StepMessages(AnsiStyle style, TextWidth width) {
+    StepMessages(AnsiStyle style, TextWidth width, StepNarration narration) {
+        this.narration = narration;
         this.width = width;
         this.style = style;
     }
 
     String started(Event.StepStarted event) {
-        return prefix(event.step()) + title(event.step()) + " ...";
+        return prefix(event.step()) + narration.title(event.step()) + " ...";
     }
 
     String stillRunning(RunningSteps.RunningStep runningStep, Duration elapsed) {
         String lastOutput = runningStep.lastOutput().isEmpty() ? "" : " " + runningStep.lastOutput();
-        return prefix(runningStep.step()) + title(runningStep.step()) + " ... [" + DurationFormat.elapsed(elapsed)
-                + " elapsed]" + lastOutput;
+        return prefix(runningStep.step()) + narration.title(runningStep.step()) + " ... ["
+                + DurationFormat.elapsed(elapsed) + " elapsed]" + lastOutput;
     }
 
-    /**
-     * Returns a step's output line if it is a warning or a note, which must stay on screen. Other lines are progress,
-     * of which only the latest is shown.
-     */
-    Optional<String> persistentLine(Event.StepProgress event) {
-        String line = TextSanitizer.lastLine(event.line());
-        if (line.startsWith("warning: ")) {
-            return Optional.of(width.wrapLine(prefix(event.step()) + style.yellow(line), "  "));
-        }
-        return line.startsWith("note: ")
-                ? Optional.of(width.wrapLine(prefix(event.step()) + line, "  "))
-                : Optional.empty();
+    /** Formats a note or a warning. */
+    String remark(String subject, String line) {
+        return width.wrapLine(prefix(subject) + (line.startsWith("warning: ") ? style.yellow(line) : line), "  ");
     }
 
     String completed(Event.StepCompleted event) {
-        return prefix(event.step()) + title(event.step()) + ": " + style.green("done") + " after "
+        return prefix(event.step()) + narration.title(event.step()) + ": " + style.green("done") + " after "
                 + DurationFormat.total(event.elapsed());
     }
 
@@ -56,7 +48,7 @@ final class StepMessages {
                 .wrapMessage(TextSanitizer.allLines(event.error()))
                 .indent(2)
                 .stripTrailing();
-        return prefix(event.step()) + title(event.step()) + ": " + style.red("failed") + " after "
+        return prefix(event.step()) + narration.title(event.step()) + ": " + style.red("failed") + " after "
                 + DurationFormat.total(event.elapsed()) + "\n" + error;
     }
 
@@ -72,14 +64,21 @@ final class StepMessages {
      * that address too, so it is removed from the title.
      */
     static String title(Step step) {
+        return withoutAddress(step.title(), step);
+    }
+
+    static String withoutAddress(String title, Step step) {
         return Kinds.isFromProvider(step.address().kind())
-                ? step.title()
-                        .replace(" " + step.address(), "")
+                ? title.replace(" " + step.address(), "")
                         .replace(" " + step.address().withoutDeposedSuffix(), "")
-                : step.title();
+                : title;
     }
 
     private String prefix(Step step) {
-        return style.bold(ControlCharacters.escapeName(step.address()) + ":") + " ";
+        return prefix(step.address().toString());
+    }
+
+    private String prefix(String subject) {
+        return style.bold(ControlCharacters.escapeName(subject) + ":") + " ";
     }
 }

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.terminal.WindowSize;
 import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.step.InstallEngine;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProgressDisplayTest {
@@ -78,7 +83,7 @@ class ProgressDisplayTest {
         display.print("No changes.");
 
         assertThat(output).hasToString("""
-                Refreshing 2 resources, 1 done [11s]
+                Refreshing, 1 resource done [11s]
                 Refreshed 2 resources in 11s.
                 No changes.
                 """);
@@ -108,62 +113,147 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void a_terminal_redraws_running_steps_below_the_finished_output() {
-        ProgressDisplay display = live();
-        display.onEvent(new Event.StepStarted("1", INSTALL));
-        display.onEvent(new Event.StepStarted("2", SamplePlans.step("host.web", "Make host web")));
+    void the_checks_of_an_apply_are_not_called_a_refresh() {
+        ProgressDisplay display = plain();
+        display.onEvent(new Event.PhaseEntered(Event.ApplyPhase.PREFLIGHT));
+        display.onEvent(new Event.RefreshStarted(WEB));
+        now = now.plusSeconds(61);
         display.tick();
-        assertThat(takeFrame()).isEqualTo("""
-                ^[?7l/ engine.web: Install Docker Engine on web  0s^[?7h
-                ^[?7l/ host.web: Make host web  0s^[?7h
-                """);
-
-        now = now.plusSeconds(3);
-        display.onEvent(new Event.StepCompleted("1", INSTALL, Duration.ofSeconds(3)));
-        assertThat(takeFrame()).isEqualTo("""
-                ^[2A^[Jengine.web: Install Docker Engine on web: done after 3.0s
-                ^[?7l/ host.web: Make host web  3s^[?7h
-                """);
-
+        display.onEvent(new Event.RefreshFinished(WEB, Duration.ZERO));
         display.close();
-        assertThat(takeFrame()).isEqualTo("^[1A^[J");
+
+        assertThat(output).hasToString("Checking 1 host before the first step [1m01s]\n");
     }
 
     @Test
-    void a_terminal_limits_the_number_of_live_rows() {
-        ProgressDisplay display = live();
-        for (int index = 0; index < 40; index++) {
-            display.onEvent(new Event.StepStarted("" + index, SamplePlans.step("host.h" + index, "Make host")));
+    void an_engine_that_is_there_is_not_said_to_be_installed() {
+        Step step = new InstallEngine(WEB.engine(), Entries.NONE);
+        ProgressDisplay display = plain();
+        display.onEvent(new Event.StepsPlanned(
+                List.of(new Event.UpcomingStep("1", step, step.titleGiven(List.of()))), Map.of()));
+        display.onEvent(new Event.StepStarted("1", step));
+
+        assertThat(output).hasToString("engine.web: Check the installed Docker Engine on web ...\n");
+    }
+
+    @Test
+    void only_one_step_may_repeat_a_note() {
+        ProgressDisplay display = plain();
+        for (String id : List.of("1", "1", "2")) {
+            display.onEvent(new Event.ReadProgress("note: slow"));
+            display.onEvent(new Event.StepProgress(id, INSTALL, "note: | retry"));
         }
+
+        assertThat(output).hasToString("note: slow\n" + "engine.web: note: | retry\n".repeat(2));
+    }
+
+    @Test
+    void a_host_has_one_line_for_all_its_steps() {
+        Step create = SamplePlans.step("host.web", "Create host web");
+        ProgressDisplay display = live(List.of(create, INSTALL, SamplePlans.step("service.db", "Create")));
+        display.onEvent(new Event.StepCompleted("0", create, Duration.ZERO));
+        display.onEvent(new Event.StepStarted("1", INSTALL));
+        now = now.plusSeconds(3);
         display.tick();
 
-        List<String> rows = takeFrame().lines().toList();
-        assertThat(rows).hasSize(17);
-        assertThat(rows.getLast()).contains("and 24 more");
+        assertThat(takeLines())
+                .containsExactly(
+                        "/ host web     1/2    3s  Install Docker Engine",
+                        "  service db   0/1        Waiting",
+                        "1 of 3 steps done [3s]");
+
+        display.close();
+        assertThat(takeLines()).containsExactly("Not started: service db", "Unfinished: host web");
+    }
+
+    @Test
+    void a_small_window_shows_what_runs() {
+        List<Step> steps = hostSteps(40);
+        ProgressDisplay display = live(steps);
+        display.onEvent(new Event.StepStarted("39", steps.getLast()));
+        display.tick();
+
+        assertThat(takeLines())
+                .hasSize(8)
+                .endsWith("/ host h-39   0/1    0s  Patch", "0 of 40 steps done [0s], 33 lines not shown");
+    }
+
+    @Test
+    void a_note_of_several_hosts_lasts_once() {
+        List<Step> steps = hostSteps(3);
+        ProgressDisplay display = live(steps);
+        for (int index = 0; index < steps.size(); index++) {
+            display.onEvent(new Event.StepProgress("" + index, steps.get(index), "note: rebooting h-" + index));
+            display.onEvent(new Event.StepCompleted("" + index, steps.get(index), Duration.ZERO));
+        }
+        display.close();
+
+        assertThat(takeLines())
+                .containsExactly("hosts h-0, h-1, h-2: note: rebooting each host", "Done: 3 hosts (h-0, h-1, h-2)");
     }
 
     @Test
     void host_output_cannot_move_the_cursor() {
-        ProgressDisplay display = live();
-        display.onEvent(new Event.StepStarted("1", INSTALL));
-        display.onEvent(new Event.StepProgress("1", INSTALL, "10%\r55%\u001b[2J\u0007 unpacking"));
-        display.tick();
+        assertThat(rowWithOutput("10%\r55%\u001b[2J\u0007 unpacking")).endsWith("Engine: 55% unpacking");
+    }
 
-        assertThat(takeFrame()).isEqualTo("^[?7l/ engine.web: Install Docker Engine on web  0s  55% unpacking^[?7h\n");
+    @Test
+    void a_line_is_cut_by_cells_and_after_its_secrets_are_removed() {
+        assertThat(rowWithOutput("界".repeat(20))).endsWith("Engine: " + "界".repeat(9) + "...");
+        assertThat(rowWithOutput("the password: hunter2 is wrong")).doesNotContain("hun");
+    }
+
+    @Test
+    void nothing_is_written_after_a_refresh_while_a_question_may_be_open() {
+        ProgressDisplay display = live(List.of());
+        display.onEvent(new Event.PhaseEntered(Event.ApplyPhase.IDLE));
+        display.onEvent(new Event.RefreshStarted(WEB));
+        display.tick();
+        display.onEvent(new Event.RefreshFinished(WEB, Duration.ZERO));
+        assertThat(takeLines()).containsExactly("/ Refreshing [0s]");
+
+        display.tick();
+        assertThat(output).hasToString("");
+    }
+
+    private String rowWithOutput(String line) {
+        ProgressDisplay display = live(List.of(INSTALL));
+        display.onEvent(new Event.StepStarted("0", INSTALL));
+        display.onEvent(new Event.StepProgress("0", INSTALL, line));
+        display.tick();
+        return takeLines().getFirst();
+    }
+
+    private static List<Step> hostSteps(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(index -> SamplePlans.step("engine.h[" + index + "]", "Patch"))
+                .toList();
     }
 
     private ProgressDisplay plain() {
         return new PlainProgress(new PrintWriter(output), AnsiStyle.PLAIN, TextWidth.PIPE, clock);
     }
 
-    private ProgressDisplay live() {
-        return new LiveProgress(new PrintWriter(output), AnsiStyle.PLAIN, TextWidth.PIPE, clock);
+    /** Returns a display that expects the steps, whose IDs are their positions. */
+    private ProgressDisplay live(List<Step> steps) {
+        ProgressDisplay display = new LiveProgress(
+                new PrintWriter(output),
+                AnsiStyle.PLAIN,
+                () -> new WindowSize(10, 70),
+                text -> text.replace("hunter2", "(sensitive value)"),
+                clock);
+        List<Event.UpcomingStep> upcoming = IntStream.range(0, steps.size())
+                .mapToObj(index -> new Event.UpcomingStep(
+                        "" + index, steps.get(index), steps.get(index).title()))
+                .toList();
+        display.onEvent(new Event.StepsPlanned(upcoming, Map.of()));
+        return display;
     }
 
-    /** Returns the output since the last call, with escape characters made visible. */
-    private String takeFrame() {
-        String frame = output.toString().replace("\r", "").replace("\u001b", "^");
+    /** Returns the lines since the last call, without the display's own cursor movements. */
+    private List<String> takeLines() {
+        String text = output.toString().replaceAll("\r|\u001b\\[(\\?7[lh]|[JK]|\\d+A)", "");
         output.getBuffer().setLength(0);
-        return frame;
+        return text.lines().filter(line -> !line.isEmpty()).toList();
     }
 }

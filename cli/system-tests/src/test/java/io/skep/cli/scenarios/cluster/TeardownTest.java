@@ -39,8 +39,16 @@ class TeardownTest {
         String output = fleet.runSuccessfully("destroy", "-auto-approve");
 
         assertThat(output)
-                .doesNotContain("Drain", "Demote", "leave")
-                .containsSubsequence("Remove service db", "End the swarm", "Destroy host", "Remove service web");
+                .doesNotContain(
+                        "Drain",
+                        "Demote",
+                        "leave",
+                        "Remove service web",
+                        "Dissolve",
+                        "from the state ...",
+                        "was removed from the swarm")
+                .containsSubsequence(
+                        "Remove service db", "End the swarm", "Destroy host", "3 machines were deleted: m, w-0, w-1");
         assertThat(fleet.world.names()).isEmpty();
     }
 

@@ -70,7 +70,6 @@ class CommandsTest extends FakeFleetFixture {
     void plan_shows_the_changes_without_applying_them() {
         Result result = cli.expect(0, "plan");
         assertThat(result.out()).isEqualTo("""
-                        Refreshed 2 resources in 0.0s.
                         skep will perform the following actions:
 
                         Created

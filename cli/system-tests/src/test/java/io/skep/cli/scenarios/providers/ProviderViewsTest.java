@@ -47,8 +47,8 @@ class ProviderViewsTest {
                 """);
         assertThat(project.run(0, "validate")).contains("It has 1 data source, 1 provider resource.");
         assertThat(project.run(0, "plan", "-out=plan"))
+                .doesNotContain("Refreshed")
                 .contains(
-                        "Refreshed 2 resources",
                         "<= read (data source)",
                         "# data.fake_object.b will be read during apply",
                         " <= data \"fake_object\" \"b\" {",
