@@ -428,14 +428,7 @@ public final class SimulationHarness implements AutoCloseable {
             }
             case Event.StepProgress(var _, var _, String line) -> messages.add(line);
             case Event.StepFailed(var _, var _, String error, var _) -> messages.add(error);
-            case Event.RefreshStarted _,
-                    Event.RefreshFinished _,
-                    Event.StepCompleted _,
-                    Event.ChangeCompleted _,
-                    Event.ReadProgress _,
-                    Event.PhaseEntered _,
-                    Event.StepsPlanned _,
-                    Event.Stopping _ -> {}
+            default -> {}
         }
     }
 
