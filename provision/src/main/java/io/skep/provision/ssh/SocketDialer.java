@@ -79,7 +79,7 @@ final class SocketDialer {
                 return idle.lend(new IdleStreams.Tunnel(
                         socketPath,
                         new ChannelInput(channel.getInputStream()),
-                        channel.getOutputStream(),
+                        outputOf(channel, link::isAlive),
                         () -> link.isAlive() && isOpen(channel),
                         () -> closeInBackground(channel)));
             } catch (OpenFailException e) {
@@ -133,7 +133,7 @@ final class SocketDialer {
         try {
             Session.Command command = slot.exec(line);
             CommandInput in = new CommandInput(subject + " on " + host, command);
-            OutputStream out = command.getOutputStream();
+            OutputStream out = outputOf(command, slot::isAlive);
             out.write(shell.inputPrefix());
             out.flush();
             return idle.lend(
@@ -142,6 +142,13 @@ final class SocketDialer {
             slot.close();
             throw new RemoteException("the connection to " + host + " was lost", true, e);
         }
+    }
+
+    private static OutputStream outputOf(Channel channel, BooleanSupplier isLinkAlive) {
+        return new ChannelOutput(
+                channel.getOutputStream(),
+                channel::getRemoteWinSize,
+                () -> isLinkAlive.getAsBoolean() && channel.isOpen());
     }
 
     private static boolean isOpen(Channel channel) {
