@@ -129,7 +129,9 @@ final class OtherToolsHints {
                     case "cordon", "drain" -> "To move a node's tasks away and keep it empty, run `skep drain HOST`.";
                     case "uncordon" -> "To let a node take tasks again, run `skep activate HOST`.";
                     case "shell", "sh", "bash", "connect", "exec" ->
-                        "For a shell on a host, run `skep ssh HOST`. To run a command in a task, use `skep exec -service=SERVICE -- COMMAND`.";
+                        "For a shell on a host, run `skep ssh HOST`. To run a command in a task, use `skep exec -service=SERVICE -- COMMAND`, with -tty for a terminal.";
+                    case "port-forward", "tunnel" ->
+                        "To reach a service's port from this machine, run `skep forward SERVICE [LOCAL:]REMOTE`.";
                     case "cp", "copy" -> "To copy files to or from a host, run `skep scp FILE HOST:PATH`.";
                     case "backup", "restore", "volumes" ->
                         "For a volume's data, see `skep volume -help`. For the swarm's own, see `skep swarm -help`.";
@@ -246,7 +248,7 @@ final class OtherToolsHints {
                         VARIABLES;
                     case "-i", "--inventory", "--it", "--ti", "-t", "--interactive", "--tty" -> {
                         if (command.equals("exec")) {
-                            yield "Run `skep exec -service=SERVICE -- COMMAND`. For a shell on a host, run `skep ssh HOST`.";
+                            yield "Run `skep exec -service=SERVICE -- COMMAND`, with -tty for a terminal. For a shell on a host, run `skep ssh HOST`.";
                         }
                         yield flag.matches("-i|--inventory")
                                 ? "The hosts are blocks of the topology. To generate them, run `skep init -ansible=INVENTORY`."

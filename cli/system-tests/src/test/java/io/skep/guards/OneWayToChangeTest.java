@@ -63,7 +63,7 @@ class OneWayToChangeTest {
                 "DefaultPreflightContext",
                 "HostAccess",
                 "io.skep.cli.machine"),
-        RUN_THE_USERS_COMMAND(calls(HostAccess.class, "connect"), "ExecCommand", "ParallelExec");
+        RUN_THE_USERS_COMMAND(calls(HostAccess.class, "connect"), "SelectedTask", "ParallelExec");
 
         private final Predicate<JavaAccess<?>> entry;
         private final List<String> allowed;

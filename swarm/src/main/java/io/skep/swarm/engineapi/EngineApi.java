@@ -140,7 +140,7 @@ public final class EngineApi extends EngineReader {
             throws RemoteException, InterruptedException {
         ApiRequest request = new ApiRequest(
                 "POST", withVersionPrefix(path), EngineJson.write(body), RegistryAuth.NONE, Optional.empty(), input);
-        streamOutput(request, /* tty= */ false, timeout, listener);
+        streamOutput(request, body.path("Tty").asBoolean(false), timeout, listener);
     }
 
     /** Replaces the object at a path. */

@@ -443,8 +443,16 @@ public final class FakeEngine implements Connection {
                     String.join(" ", args),
                     new ExecResult(127, "", "exec: \"" + args.getFirst() + "\": executable file not found in $PATH\n"));
             return parts[2].equals("start")
-                    ? new FakeResponse(200, frames(result), StandardCharsets.ISO_8859_1, false)
+                    ? new FakeResponse(
+                            200,
+                            body.path("Tty").asBoolean(false) ? terminalOutput(result) : frames(result),
+                            StandardCharsets.ISO_8859_1,
+                            false)
                     : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", result.exit()));
+        }
+
+        private static String terminalOutput(ExecResult result) {
+            return FakeLogs.toByteString(result.out() + result.err()).replace("\n", "\r\n");
         }
 
         /** Encodes the output as stream frames. Standard output is split in the middle of a line, as real engines do. */

@@ -1,11 +1,14 @@
 package io.skep.cli.command.connect;
 
+import io.skep.cli.access.SelectedTask;
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.StandardOutput;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
+import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.apply.ParallelExec;
 import io.skep.plans.core.refresh.HostAccess;
@@ -18,12 +21,8 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.LineAssembler;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import io.skep.swarm.engineapi.MultiplexedStream.FrameListener;
-import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.task.ContainerCommand;
-import io.skep.swarm.task.TaskFilter;
-import io.skep.swarm.task.TaskInfo;
-import io.skep.swarm.task.TaskListing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -46,6 +45,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  skep exec -all -- uptime",
             "  skep exec -service=web -- cat /etc/hostname",
+            "  skep exec -service=web -tty -- sh",
             "  skep exec -service=db -stdin -- psql -U postgres < dump.sql"
         })
 @UsesFlags(SessionFlags.PARALLELISM)
@@ -68,14 +68,39 @@ public final class ExecCommand extends TopologyCommand {
             description = "Run in the container of one running task of this service.")
     private @Nullable String service;
 
-    @Option(names = "--stdin", description = "Pass standard input to the command, like docker exec -i.")
+    @Option(
+            names = {"-i", "--stdin"},
+            description = "Pass standard input to the command, like docker exec -i.")
     private boolean stdin;
+
+    @Option(
+            names = {"-t", "--tty"},
+            description =
+                    "With -service, open an interactive terminal, like kubectl exec -it. Implies -stdin, and exits with the command's exit code.")
+    private boolean tty;
+
+    /** One dash also starts a long flag, so the parser cannot take {@code -it} for two short ones. */
+    @Option(
+            names = {"--it", "--ti"},
+            hidden = true)
+    private boolean stdinAndTty;
 
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The command and its arguments, after --.")
     private final List<String> command = new ArrayList<>();
 
+    private int taskExitCode;
+
     @Override
     public Integer call() throws Exception {
+        tty |= stdinAndTty;
+        stdin |= tty;
+        if (tty && service == null) {
+            throw new UserError(
+                    "-tty opens a terminal in a task. Run `skep exec -service=SERVICE -tty -- COMMAND`. For a shell on a host, run `skep ssh HOST`.");
+        }
+        if (tty && options.output().json()) {
+            throw new UserError("-tty cannot be combined with -json. To pass input without a terminal, use -stdin.");
+        }
         if (service != null && (all || hostNames.size() > 1)) {
             throw new UserError(
                     "-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
@@ -93,7 +118,7 @@ public final class ExecCommand extends TopologyCommand {
         if (!stdin && hasPipedInput()) {
             skep().context().err().println("The command did not get skep's standard input. To pass it on, add -stdin.");
         }
-        return exitCode;
+        return tty && exitCode == ExitCode.SUCCESS.number() ? taskExitCode : exitCode;
     }
 
     private boolean hasPipedInput() {
@@ -141,24 +166,37 @@ public final class ExecCommand extends TopologyCommand {
 
     private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName)
             throws RemoteException, InterruptedException {
-        TaskInfo task = findTask(access, serviceName);
-        Address host = task.host()
-                .orElseThrow(() -> new UserError("Task " + task.name() + " runs on node " + task.node()
-                        + ", which skep does not manage and cannot connect to."));
-        EngineApi engine = HostEngines.api(access.connect(host), host);
-        ExecReporter reporter = ExecReporter.of(session, options.output());
-        reporter.reportTaskLocation(task.name() + " on " + host.label());
+        SelectedTask target = SelectedTask.candidates(
+                        access, serviceName, hostNames.stream().findFirst())
+                .getFirst();
+        EngineApi engine = target.engine();
         Optional<InputStream> input = Optional.of(skep().context().in()).filter(_ -> stdin);
+        ContainerCommand inContainer = new ContainerCommand(target.task().containerId(), command, input);
+        Optional<StandardOutput> screen = tty ? screen() : Optional.empty();
+        ExecReporter reporter = ExecReporter.of(session, options.output());
+        reporter.reportTaskLocation(target.location());
         LineAssembler lines = new LineAssembler(
-                (channel, line) -> reporter.printTaskLine(host.label(), channel != Channel.OUT, line));
-        int exitCode;
+                (channel, line) -> reporter.printTaskLine(target.host().label(), channel != Channel.OUT, line));
         try {
-            exitCode = new ContainerCommand(task.containerId(), command, input).run(engine, withExactOutput(lines));
+            taskExitCode = screen.isPresent()
+                    ? TaskConsole.run(inContainer, engine, screen.get())
+                    : inContainer.run(engine, withExactOutput(lines));
         } finally {
             lines.finish();
         }
-        reporter.reportTaskResult(task.name() + " on " + host.label(), exitCode);
-        return exitCode == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
+        reporter.reportTaskResult(target.location(), taskExitCode);
+        return taskExitCode == 0 || tty ? ExitCode.SUCCESS : ExitCode.FAILED;
+    }
+
+    /** Returns where a terminal's output goes. Piped input gets no terminal, which would echo and alter it. */
+    private Optional<StandardOutput> screen() {
+        CommandContext context = skep().context();
+        if (context.terminal().apply(/* noColor */ true).interactiveInput()
+                && EscapingWriter.unescaped(context.dataOut()) instanceof StandardOutput screen) {
+            return Optional.of(screen);
+        }
+        err().println("Standard input is not a terminal, so the command runs without one.");
+        return Optional.empty();
     }
 
     /** A file or a pipe gets the command's standard output byte for byte, because it may be a dump or an archive. */
@@ -173,27 +211,5 @@ public final class ExecCommand extends TopologyCommand {
                 lines.onFrame(channel, bytes);
             }
         };
-    }
-
-    /** Returns the service's first running task. If {@code -host} is given, only tasks on that host are considered. */
-    private TaskInfo findTask(HostAccess access, String serviceName) throws RemoteException, InterruptedException {
-        TaskListing listing = TaskListing.read(access.readContext())
-                .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
-        String name = TaskFilter.findService(listing.services(), serviceName)
-                .orElseThrow(() -> new UserError("Service " + serviceName + " does not exist. Available services: "
-                        + String.join(", ", listing.services()) + "."));
-        SortedSet<Address> hostFilter = hostNames.isEmpty() ? new TreeSet<>() : selectHosts(access);
-        return new TaskFilter(new TreeSet<>(List.of(name)), hostFilter)
-                .apply(listing.tasks()).stream()
-                        // Skip the tasks of a node that is down. Swarm still lists them as running, although it wants
-                        // them stopped.
-                        .filter(task -> task.isRunning() && !task.isUnwanted())
-                        .filter(task -> !task.containerId().isEmpty())
-                        .findFirst()
-                        .orElseThrow(() -> new UserError("Service " + name + " has no running task"
-                                + (hostFilter.isEmpty()
-                                        ? ""
-                                        : " on " + hostFilter.first().label()) + ". Run `skep ps " + name
-                                + "` to see why."));
     }
 }

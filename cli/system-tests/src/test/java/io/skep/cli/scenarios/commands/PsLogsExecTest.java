@@ -16,12 +16,16 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code skep ps}, {@code skep logs} and {@code skep exec}, which query a swarm and run commands on its hosts.
@@ -209,6 +213,39 @@ class PsLogsExecTest extends FleetFixture {
         world.engine("echo").containersAnswer(List.of("true"), 0, "", "");
 
         assertThat(skep.run("exec", "-service=every", "--", "true").err()).contains("Running in every.echo");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-tty", "-t", "-it"})
+    void exec_with_tty_runs_without_a_terminal_on_a_pipe_and_returns_the_commands_exit_code(String flag) {
+        world.engine("delta").containersAnswer(List.of("sh"), 42, "one\n", "");
+
+        RunResult result = expect(42, "exec", "-service=web", "-host=delta", flag, "--", "sh");
+
+        assertThat(result.out()).isEqualTo("one\n");
+        assertThat(result.err()).contains("Standard input is not a terminal");
+    }
+
+    @Test
+    void exec_has_a_terminal_only_for_a_task_and_without_json() {
+        assertThat(expect(1, "exec", "-tty", "-host=m", "--", "sh").err()).contains("skep ssh HOST");
+        assertThat(expect(1, "exec", "-tty", "-service=web", "-json", "--", "sh")
+                        .toString())
+                .contains("cannot be combined with -json");
+    }
+
+    @Test
+    void forward_fails_before_it_announces_a_port() throws IOException {
+        assertThat(expect(1, "forward", "wbe", ":80").err()).contains("Service wbe does not exist");
+        assertThat(expect(1, "forward", "web", ":80", "-address=office").err())
+                .contains("Invalid value -address=office");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            RunResult result = expect(1, "forward", "svc/every", "-host=echo", ":81", taken.getLocalPort() + ":80");
+
+            assertThat(result.out()).isEmpty();
+            assertThat(result.err())
+                    .contains("every.echo on echo", "Cannot listen on 127.0.0.1:" + taken.getLocalPort());
+        }
     }
 
     @Test
