@@ -75,6 +75,16 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return engine(host).dataRoot().known().orElse("");
     }
 
+    /** Returns whether a service may need ip_vs. If the topology has none, they are deployed in another way, and may. */
+    boolean mayNeedIpVs() {
+        List<TopologyFacts.Service> services = resources.keySet().stream()
+                .filter(address -> address.is(Kinds.SERVICE))
+                .map(address -> TopologyFacts.Service.of(spec(address)))
+                .toList();
+        return services.isEmpty()
+                || services.stream().anyMatch(service -> service.usesRoutingMesh() || service.mayHaveVirtualIp());
+    }
+
     EngineSpec engine(Address host) {
         return EngineSpec.of(spec(host.engine()));
     }

@@ -30,18 +30,21 @@ record PreflightChecks(
     private List<Problem> checkHost(Address host, CheckedHost checked) {
         List<Problem> findings = new ArrayList<>(checked.installProblems());
         requirements.checks().of(checked.name(), checked.inspection()).stream()
-                .filter(finding -> isRelevant(host, finding))
+                .filter(finding -> isRelevant(host, checked.inspection(), finding))
                 // Clock skew is only a warning here, because this machine's clock may be the wrong one.
                 .map(finding -> finding.check().equals("clock") ? finding.downgraded() : finding)
                 .forEach(findings::add);
         return findings;
     }
 
-    private boolean isRelevant(Address host, Problem finding) {
+    private boolean isRelevant(Address host, HostInspection inspection, Problem finding) {
         return switch (finding.check()) {
             // Apply unlocks the node, or makes it leave and rejoin.
             case "swarm" -> false;
-            case "pools", "kernel" -> hosts.joining().contains(host);
+            case "pools" -> hosts.joining().contains(host);
+            case "kernel" ->
+                hosts.joining().contains(host)
+                        && (!inspection.missingModules().equals(List.of("ip_vs")) || requirements.mayNeedIpVs());
             // Installing the engine also installs the missing AppArmor package.
             case "apparmor" -> !hosts.installing().contains(host);
             case DiskChecks.STORAGE -> usesOverlayDriver(host);

@@ -144,6 +144,9 @@ public final class TopologyFacts {
             PartlyKnown<List<String>> constraints,
             @Named("mount") List<Mount> mounts,
             @Named("port") List<Port> ports,
+            MaybeKnown<String> endpointMode,
+            Value networks,
+            @Named("network") Value networkBlocks,
             PartlyKnown<Entries> sysctls) {
         private static final SpecReader<Service> READER = SpecReader.of(Service.class);
 
@@ -181,6 +184,17 @@ public final class TopologyFacts {
         public boolean setsInterfaceSysctl() {
             return sysctls.known().entries().keySet().stream()
                     .anyMatch(key -> key.matches("net\\.\\w+\\.\\w+\\.eth\\d+\\..+"));
+        }
+
+        /** Returns whether the service may get a virtual IP, which it does on each of its networks. */
+        public boolean mayHaveVirtualIp() {
+            return !endpointMode.is("dnsrr") && !(isEmpty(networks) && isEmpty(networkBlocks));
+        }
+
+        private static boolean isEmpty(Value list) {
+            return list instanceof Value.Nothing
+                    || (list instanceof Value.Items(var items) && items.isEmpty())
+                    || (list instanceof Value.Unique(var members) && members.isEmpty());
         }
 
         public boolean usesRoutingMesh() {

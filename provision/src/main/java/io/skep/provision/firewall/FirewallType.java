@@ -40,7 +40,7 @@ public final class FirewallType extends OnHostType {
 
     @Override
     public Heading heading() {
-        return new Heading(50, "Firewalls");
+        return new Heading(50, "Firewalls", "firewalls");
     }
 
     @Override

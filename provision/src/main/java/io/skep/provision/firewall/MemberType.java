@@ -63,7 +63,7 @@ public final class MemberType implements ResourceType, Diffing, OnHosts, Rehears
 
     @Override
     public Heading heading() {
-        return new Heading(50, "Firewalls");
+        return new Heading(50, "Firewalls", "firewall memberships");
     }
 
     @Override

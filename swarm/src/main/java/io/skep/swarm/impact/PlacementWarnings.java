@@ -1,5 +1,6 @@
 package io.skep.swarm.impact;
 
+import io.skep.plans.core.config.files.ShippedModules;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
@@ -18,11 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warns if a plan may separate a service from its local data, or leave its tasks without a node. */
 public final class PlacementWarnings implements PlanCheck {
     private static final int MAX_NAMES = 5;
+
+    /** A proxy on another node is given the Caddyfile, and orders certificates of its own. */
+    private static final Set<String> CADDY_VOLUMES = Set.of("caddy-config", "caddy-data");
 
     @Override
     public Map<Address, String> defers(StepGraph graph, PlanContext context) {
@@ -48,7 +53,7 @@ public final class PlacementWarnings implements PlanCheck {
                 warnings.add(pinnedWarning(forecast, impact, service));
                 continue;
             }
-            dataWarning(forecast, impact, service).ifPresent(warnings::add);
+            dataWarning(forecast, impact, service, usersData(impact, context)).ifPresent(warnings::add);
             Optional<Diagnostic> unmet = forecast.unmetConstraints();
             if (unmet.isPresent()) {
                 warnings.add(unmet.get());
@@ -106,9 +111,19 @@ public final class PlacementWarnings implements PlanCheck {
                         .withHint("Stop those services first, in an apply of its own, or use an overlay network."));
     }
 
-    private static Optional<Diagnostic> dataWarning(ServiceForecast forecast, ServiceImpact impact, String service) {
-        LocalVolumes volumes = new LocalVolumes(impact.volumes());
-        if (!impact.destroyedHosts().isEmpty()) {
+    /** Returns the local data at risk, without what skep/caddy fills again by itself. The impact still lists that. */
+    private static LocalVolumes usersData(ServiceImpact impact, PlanContext context) {
+        boolean isCaddy = context.location(impact.service())
+                .filter(location -> location.startsWith(ShippedModules.PREFIX + "caddy/"))
+                .isPresent();
+        return new LocalVolumes(impact.volumes().stream()
+                .filter(name -> !(isCaddy && CADDY_VOLUMES.contains(name)))
+                .toList());
+    }
+
+    private static Optional<Diagnostic> dataWarning(
+            ServiceForecast forecast, ServiceImpact impact, String service, LocalVolumes volumes) {
+        if (!impact.destroyedHosts().isEmpty() && !volumes.isEmpty()) {
             List<Address> subjects = Stream.concat(Stream.of(impact.service()), impact.destroyedHosts().stream())
                     .toList();
             List<String> hosts =
@@ -125,7 +140,9 @@ public final class PlacementWarnings implements PlanCheck {
             return Optional.of(withFittingHint(
                     volumes.leftBehindWarning(service, cause(forecast, impact), impact.service()), forecast, impact));
         }
-        if (forecast.hasUnknownMountSource()) {
+        if (forecast.unmounted().isEmpty()) {
+            return Optional.empty();
+        } else if (forecast.hasUnknownMountSource()) {
             return Optional.of(ServiceWarnings.MOUNT_REMOVED
                     .about(
                             impact.service(),

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -131,8 +130,7 @@ public final class ServiceLogs {
             throws RemoteException, InterruptedException {
         boolean tty = service.template().hasTty();
         Map<String, String> names = new HashMap<>();
-        LogParser parser =
-                new LogParser(tty, line -> deliver(line, id -> nameOf(id, names, manager), alreadyDelivered));
+        LogParser parser = new LogParser(tty, line -> deliver(line, manager, names, alreadyDelivered));
         ApiPath path = LogParser.path(service)
                 .with("follow", request.follow() ? "1" : "0")
                 .with("tail", newestTimestamp.isPresent() ? "all" : request.tail());
@@ -155,9 +153,12 @@ public final class ServiceLogs {
         }
     }
 
-    private void deliver(LogLine line, UnaryOperator<String> names, Map<String, Instant> alreadyDelivered) {
+    private void deliver(
+            LogLine line, EngineReader manager, Map<String, String> names, Map<String, Instant> alreadyDelivered) {
         if (line.timestamp().isEmpty()) {
-            listener.onNotice(explainMissingLines(line.text(), context));
+            if (!isAboutRemovedNodes(line.text(), manager)) {
+                listener.onNotice(explainMissingLines(line.text(), context));
+            }
             return;
         }
         Instant timestamp = line.timestamp().get();
@@ -170,8 +171,26 @@ public final class ServiceLogs {
             lastDelivered.put(streamKey, timestamp);
             newestTimestamp =
                     newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
-            listener.onLine(names.apply(line.taskId()), timestamp, line.channel() == Channel.ERR, line.text());
+            listener.onLine(
+                    nameOf(line.taskId(), names, manager), timestamp, line.channel() == Channel.ERR, line.text());
         }
+    }
+
+    /** The swarm remembers the tasks of a node that was removed, and misses their logs, which nothing can bring back. */
+    static boolean isAboutRemovedNodes(String message, EngineReader manager) {
+        Matcher incomplete = INCOMPLETE.matcher(message);
+        if (!incomplete.find() || !incomplete.group(1).strip().matches("(node \\S+ is not available(, )?)+")) {
+            return false;
+        }
+        try {
+            return manager.nodes().stream().noneMatch(node -> message.contains("node " + node.id() + " "));
+        } catch (RemoteException e) {
+            // The nodes may still be members, so the message is shown.
+            System.getLogger(ServiceLogs.class.getName()).log(System.Logger.Level.DEBUG, "Failed to list nodes", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 
     /** Rewrites a manager's message that the logs of some tasks are missing, with host names for node IDs. Any other message stays. */

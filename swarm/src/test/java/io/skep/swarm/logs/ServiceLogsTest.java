@@ -8,6 +8,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
@@ -85,6 +86,11 @@ class ServiceLogsTest {
                         "some log lines are missing: host b is not available, node x7 is not available. For details, run: skep status");
         assertThat(ServiceLogs.explainMissingLines("something else", fleet.context))
                 .isEqualTo("something else");
+
+        EngineReader manager = HostEngines.reader(fleet.context, Fleet.node("a"));
+        assertThat(ServiceLogs.isAboutRemovedNodes(message, manager)).isFalse();
+        assertThat(ServiceLogs.isAboutRemovedNodes(message.replaceFirst("node \\S+", "node x6"), manager))
+                .isTrue();
     }
 
     @Test

@@ -40,7 +40,7 @@ public record Removals(PlanInputs inputs) {
         }
         String deleteReason = !inputs.options().isDestroy()
                 ? "it is no longer in the topology"
-                : inputs.options().isPartial() ? "it is selected for destruction" : "all resources are being destroyed";
+                : inputs.options().isPartial() ? "it is selected for destruction" : Change.Delete.TEARDOWN_REASON;
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);

@@ -109,6 +109,9 @@ public sealed interface Change {
          */
         private static final String DEPOSED_REASON = "another was made for it";
 
+        /** The reason of every deletion in a plan that destroys the whole topology. */
+        public static final String TEARDOWN_REASON = "all resources are being destroyed";
+
         /** Creates the deletion of a deposed instance: the old instance of a create-before-destroy replacement. */
         public static Delete ofDeposed(Address address, Entries before) {
             return new Delete(address, before, DEPOSED_REASON);

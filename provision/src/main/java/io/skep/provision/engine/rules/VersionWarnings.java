@@ -7,6 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
 import io.skep.provision.engine.spec.EngineVersion;
@@ -235,7 +236,7 @@ public final class VersionWarnings implements PlanCheck {
         }
 
         private static String hosts(List<Address> addresses) {
-            return addresses.stream().map(Address::label).collect(Collectors.joining(", "));
+            return Wording.list(addresses.stream().map(Address::label).toList(), /* limit= */ 6);
         }
 
         private static String names(List<Address> addresses) {

@@ -2,11 +2,13 @@ package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,10 +41,19 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
     Optional<String> refusalReason(List<NodeView> remaining) {
         Placement placement = Placement.of(service);
         long capacity = placement.maxTasks(remaining);
-        return capacity < Math.min(status.totalRunning(), status.replicas())
-                ? Optional.of("service " + status.name() + " needs " + status.replicas()
-                        + " tasks, but the other nodes can run at most " + capacity + placement.describe())
-                : Optional.empty();
+        if (capacity >= Math.min(status.totalRunning(), status.replicas())) {
+            return Optional.empty();
+        }
+        List<String> volumes = service.template().mounts().stream()
+                .map(mount -> mount.source())
+                .filter(source -> service.template().constraints().contains(LocalVolumeSpec.constraint(source)))
+                .toList();
+        if (!volumes.isEmpty()) {
+            return Optional.of(
+                    "service " + status.name() + " can run only on the host of its volume " + volumes.getFirst());
+        }
+        return Optional.of("service " + status.name() + " needs " + Wording.count(status.replicas(), "task")
+                + ", but the other nodes can run at most " + capacity + placement.describe());
     }
 
     /** Returns why draining these nodes would permanently stop tasks of the service, or empty if it would not. */

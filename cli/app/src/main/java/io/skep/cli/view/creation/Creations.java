@@ -6,12 +6,15 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -21,8 +24,9 @@ import java.util.function.Predicate;
  * <p>Only creations are shortened like this, so the view cannot hide a change to something that exists.
  *
  * @param derived the number of resources that are left out, because skep derives them or a shipped module declares them
+ * @param parts the counts of the resources that are shown as nested blocks, such as "3 engines"
  */
-public record Creations(List<Creation> shown, int derived) {
+public record Creations(List<Creation> shown, int derived, List<String> parts) {
 
     /**
      * The resources that come from nested blocks: for the kind of the outer block, the nested block's name by its
@@ -63,13 +67,26 @@ public record Creations(List<Creation> shown, int derived) {
             remaining.values().removeIf(isDerived);
         }
         int derived = all - remaining.size();
+        List<String> parts = countParts(remaining.keySet());
         List<NewBlock> blocks = new ArrayList<>();
         while (!remaining.isEmpty()) {
             blocks.add(ConfigSummary.of(takeBlock(remaining, written)));
         }
         List<Creation> shown = new ArrayList<>(LikeBlocks.merge(blocks, types));
         shown.addAll(modules);
-        return new Creations(shown, derived);
+        return new Creations(shown, derived, parts);
+    }
+
+    private static List<String> countParts(Set<Address> created) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (Address outer : created) {
+            PARTS.getOrDefault(outer.kind(), Map.of()).keySet().stream()
+                    .filter(kind -> created.contains(outer.as(kind)))
+                    .forEach(kind -> counts.merge(kind, 1, Integer::sum));
+        }
+        return counts.entrySet().stream()
+                .map(count -> Wording.count(count.getValue(), count.getKey()))
+                .toList();
     }
 
     /** Removes the first creation and its parts, which follow it in the order of dependencies. */
@@ -94,6 +111,9 @@ public record Creations(List<Creation> shown, int derived) {
     private static List<String> notes(Change.Create main, List<String> existing) {
         if (existing.isEmpty()) {
             return List.of();
+        }
+        if (existing.equals(List.of(Kinds.ENGINE))) {
+            return List.of("Docker Engine is already there; skep will set it up as shown");
         }
         List<String> kinds = existing.stream().sorted().toList();
         String subject = kinds.equals(List.of(main.address().kind())) ? "it" : "the " + String.join(" and the ", kinds);

@@ -46,15 +46,11 @@ final class LikeBlocks {
         Address family = address;
         if (address.is(Kinds.HOST) && address.key().isEmpty()) {
             family = Address.lowerBound(Kinds.HOST).withModule(address.module());
-        } else if (!plural(address, types).isEmpty()) {
+        } else if (!types.heading(address).plural().isEmpty()) {
             family = address.block();
         }
         Value role = Values.entriesOf(block.values(), "swarm").get("role");
         return new Likeness(family, block.notes(), block.values().get("driver"), role);
-    }
-
-    private static String plural(Address address, ResourceTypes types) {
-        return address.is(Kinds.FIREWALL) ? "firewalls" : types.heading(address).plural();
     }
 
     private static Creation merged(List<NewBlock> group, ResourceTypes types) {
@@ -68,7 +64,7 @@ final class LikeBlocks {
         Entries common = common(byHost, "", differing);
         return new Creation(
                 group.stream().map(NewBlock::address).toList(),
-                plural(first.address(), types),
+                types.heading(first.address()).plural(),
                 first.notes(),
                 Creation.ordered(common),
                 differing);

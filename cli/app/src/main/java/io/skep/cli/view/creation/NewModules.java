@@ -11,14 +11,18 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Shortens a new module that ships with skep, such as {@code skep/caddy}, to its inputs. This applies only if the plan
- * creates all of the module's resources. A resource that is added to an existing module is shown on its own.
+ * creates or takes over all of the module's resources. A resource that is added to an existing module is shown on its own.
  */
 final class NewModules {
+
+    /** The optional members whose default is an empty string. Any other empty string is the user's. */
+    private static final Set<String> EMPTY_BY_DEFAULT = Set.of("directives", "proxy");
 
     private NewModules() {}
 
@@ -27,6 +31,7 @@ final class NewModules {
         List<Creation> modules = new ArrayList<>();
         plan.metadata().moduleInputs().forEach((path, inputs) -> {
             List<Address> members = plan.changes().stream()
+                    .filter(change -> !takesOverSetting(change))
                     .map(Change::address)
                     .filter(address -> address.isInModule(path))
                     .toList();
@@ -37,6 +42,13 @@ final class NewModules {
             }
         });
         return modules;
+    }
+
+    /** A host may already have a part of a new module, such as one of its packages. That is shown as an update. */
+    private static boolean takesOverSetting(Change change) {
+        return change instanceof Change.Update update
+                && update.differences().stream()
+                        .anyMatch(difference -> difference.path().equals("managed"));
     }
 
     private static List<String> notes(List<Change.Create> created) {
@@ -93,7 +105,8 @@ final class NewModules {
             return mapped;
         }
         TreeMap<String, Value> set = new TreeMap<>(entries);
-        set.values().removeIf(member -> member instanceof Value.Nothing || member.equals(new Value.Text("")));
+        set.values().removeIf(Value.Nothing.class::isInstance);
+        EMPTY_BY_DEFAULT.forEach(name -> set.remove(name, new Value.Text("")));
         return new Entries(set);
     }
 }

@@ -5,9 +5,13 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +29,12 @@ public final class CompactRows {
     /** Entries as short as {@code retries = 5} are easy to find beside each other. */
     private static final int SHORT_ENTRY = 18;
 
+    /** Puts worker-2 before worker-10. */
+    private static final Comparator<String> BY_NAME_AND_NUMBER = Comparator.comparing(
+                    (String name) -> name.replaceFirst("\\d+$", ""))
+            .thenComparingInt(String::length)
+            .thenComparing(Comparator.naturalOrder());
+
     /** The length of the longest entry of a map that shares a line with others. */
     private final int longestPacked;
 
@@ -38,22 +48,53 @@ public final class CompactRows {
      * @param columns the columns that a name and its value may take
      */
     public static List<DiffRow> of(SequencedMap<String, Value> values, int columns) {
-        return new CompactRows(SHORT_ENTRY).rows(values, columns);
+        return rows(values, columns, new CompactRows(SHORT_ENTRY)::layOut);
     }
 
-    /** Returns rows like {@link #of}, but with as many entries of a map on each line as fit. */
-    public static List<DiffRow> packed(SequencedMap<String, Value> values, int columns) {
-        return new CompactRows(columns).rows(values, columns);
+    /** Returns rows like {@link #of} for maps from hosts to their values, with as many hosts on each line as fit. */
+    public static List<DiffRow> byHost(SequencedMap<String, Value> values, int columns) {
+        return rows(values, columns, new CompactRows(columns)::layOutByHost);
     }
 
-    private List<DiffRow> rows(SequencedMap<String, Value> values, int columns) {
+    private static List<DiffRow> rows(
+            SequencedMap<String, Value> values, int columns, BiFunction<Value, Integer, String> layout) {
         int nameWidth = values.keySet().stream().mapToInt(String::length).max().orElse(0);
         List<DiffRow> rows = new ArrayList<>();
         values.forEach((name, value) -> rows.add(
                 isScalar(value) || hasSeveralLines(value)
                         ? DiffRows.ofValue("+", name, value, false)
-                        : new DiffRow.Leaf("+", name, layOut(value, columns - nameWidth - " = ".length()), false)));
+                        : new DiffRow.Leaf(
+                                "+", name, layout.apply(value, columns - nameWidth - " = ".length()), false)));
         return rows;
+    }
+
+    /** Lists the hosts of each value if many share one, and otherwise the value of each host. */
+    private String layOutByHost(Value byHost, int columns) {
+        List<Map.Entry<String, Value>> hosts = ((Entries) byHost)
+                .entries().entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey(BY_NAME_AND_NUMBER))
+                        .toList();
+        Map<String, List<String>> hostsByValue = new LinkedHashMap<>();
+        hosts.forEach(host -> hostsByValue
+                .computeIfAbsent(oneLine(host.getValue()), _ -> new ArrayList<>())
+                .add(ValuePrinter.printKey(host.getKey())));
+        boolean areShort = hostsByValue.keySet().stream().allMatch(value -> value.length() <= SHORT_ENTRY);
+        if (!areShort || hostsByValue.size() > hosts.size() / 2) {
+            return layOutEntries(hosts, columns);
+        }
+        List<String> lines = new ArrayList<>();
+        hostsByValue.forEach((value, names) -> {
+            String start = value + " on ";
+            lines.add(enclose(start, pack(names, columns, columns - start.length() - ",".length()), ""));
+        });
+        return String.join("\n", lines);
+    }
+
+    private String layOutEntries(Collection<Map.Entry<String, Value>> entries, int columns) {
+        int room = columns - "{  }".length();
+        List<String> parts =
+                entries.stream().map(entry -> layOutEntry(entry, room)).toList();
+        return enclose("{ ", pack(parts, longestPacked, room), " }");
     }
 
     private String layOut(Value value, int columns) {
@@ -61,10 +102,7 @@ public final class CompactRows {
         if (oneLine.length() <= columns || isScalar(value) || ValueLayout.isEmpty(value)) {
             return oneLine;
         } else if (value instanceof Entries(var entries)) {
-            List<String> parts = entries.entrySet().stream()
-                    .map(entry -> layOutEntry(entry, columns - "{  }".length()))
-                    .toList();
-            return enclose("{ ", pack(parts, longestPacked, columns - "{  }".length()), " }");
+            return layOutEntries(entries.entrySet(), columns);
         }
         List<Value> elements = ValueLayout.elements(value);
         List<String> parts = elements.stream()

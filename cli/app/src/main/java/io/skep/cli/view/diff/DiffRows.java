@@ -1,5 +1,6 @@
 package io.skep.cli.view.diff;
 
+import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -100,6 +101,15 @@ public final class DiffRows {
                 && after instanceof Value.Text(String newValue)) {
             return new DiffRow.Group(
                     "~", name, "<<-EOT", SequenceDiff.lines(oldValue, newValue), "EOT", forcesReplacement);
+        }
+        if (before instanceof Value.Text(String oldValue) && oldValue.lines().count() > 1) {
+            // The new value is unknown or sensitive, so there is nothing to compare the lines with.
+            String text = "(" + oldValue.lines().count() + " lines) -> " + ValueLayout.singleLine(after);
+            return new DiffRow.Leaf("~", name, text, forcesReplacement);
+        }
+        if (after instanceof Value.Text(String newValue) && newValue.lines().count() > 1) {
+            String open = ControlCharacters.escape(ValueLayout.singleLine(before)) + " -> <<-EOT";
+            return new DiffRow.Group("~", name, open, SequenceDiff.unchanged(newValue), "EOT", forcesReplacement);
         }
         return new DiffRow.Leaf(
                 "~", name, ValueLayout.singleLine(before) + " -> " + ValueLayout.singleLine(after), forcesReplacement);

@@ -6,6 +6,7 @@ import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.cli.view.diff.DifferenceTree;
+import io.skep.cli.view.diff.InducedDifferences;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -13,7 +14,9 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.network.SuccessorNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,10 +54,11 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
                     case DIFFERENCES, NEEDS -> "";
                     case TAINTED, REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
-            case Change.Delete delete -> delete.reason();
+            case Change.Delete delete -> reasonOf(delete);
             case Change.Forget forget -> forget.reason();
         };
         List<String> notes = because(reason);
+        causes(change).forEach(cause -> notes.addAll(because(cause)));
         if (change instanceof Change.Update update) {
             notes.addAll(Diffing.of(types.of(update.address())).notes(update));
         }
@@ -75,7 +79,59 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
                 notes.add("imported from \"" + ControlCharacters.escapeName(importId) + "\"");
             }
         }
-        return new ChangeDescription(change.symbol(), action, notes, rows(change));
+        return new ChangeDescription(change.symbol(), action, notes, plannedRows(change));
+    }
+
+    /** Returns why a resource is destroyed, or an empty string if the user has asked to destroy everything. */
+    static String reasonOf(Change.Delete delete) {
+        return delete.reason().equals(Change.Delete.TEARDOWN_REASON) ? "" : delete.reason();
+    }
+
+    private static List<String> causes(Change change) {
+        List<Difference> differences = switch (change) {
+            case Change.Update update -> update.differences();
+            case Change.Replace replace -> replace.differences();
+            case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
+        };
+        return differences.stream()
+                .flatMap(difference -> InducedDifferences.cause(change.address(), difference).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<List<DiffRow>> plannedRows(Change change) {
+        return switch (change) {
+            case Change.Update update -> ownRows(change, update.differences(), update.after());
+            case Change.Replace replace -> ownRows(change, replace.differences(), replace.after());
+            case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> rows(change);
+        };
+    }
+
+    /** Returns the rows without the {@link #causes}, or empty if those tell the whole change. */
+    private static Optional<List<DiffRow>> ownRows(Change change, List<Difference> differences, Entries after) {
+        List<Difference> own = differences.stream()
+                .filter(difference ->
+                        InducedDifferences.cause(change.address(), difference).isEmpty())
+                .map(difference -> withHostLabels(change.address(), difference))
+                .toList();
+        // Only the symbol in front of the body tells that a replacement is created first.
+        boolean needsSymbol = change instanceof Change.Replace replace && replace.createBeforeDestroy();
+        return own.isEmpty() && !differences.isEmpty() && !needsSymbol
+                ? Optional.empty()
+                : Optional.of(rows(change, own, after));
+    }
+
+    /** Names the hosts of a volume that moves as its creation and the impact do, unless they share a label. */
+    private static Difference withHostLabels(Address address, Difference difference) {
+        if ((address.is(Kinds.VOLUME) || address.is(Kinds.BACKUP))
+                && difference.path().equals(Kinds.HOST)
+                && difference.before() instanceof Value.Text(String before)
+                && difference.after() instanceof Value.Text(String after)) {
+            Value from = Values.text(Address.parseReference(Kinds.HOST, before).label());
+            Value to = Values.text(Address.parseReference(Kinds.HOST, after).label());
+            return from.equals(to) ? difference : new Difference(Kinds.HOST, from, to, difference.forcesReplacement());
+        }
+        return difference;
     }
 
     /**

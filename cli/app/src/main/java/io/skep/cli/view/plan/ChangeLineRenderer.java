@@ -62,7 +62,7 @@ final class ChangeLineRenderer {
                                 .toList());
                     case TAINTED, REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
-            case Change.Delete delete -> delete.reason();
+            case Change.Delete delete -> ChangeDescription.reasonOf(delete);
             case Change.Forget forget -> forget.reason();
         };
     }

@@ -23,7 +23,7 @@ final class ChangeView {
     static final int ATTRIBUTE_COLUMN = 6;
 
     /** Fewer changes than this are easier to read one by one. */
-    private static final int SMALLEST_GROUP = 5;
+    private static final int SMALLEST_GROUP = 3;
 
     private final ResourceTypes types;
     private final AnsiStyle style;

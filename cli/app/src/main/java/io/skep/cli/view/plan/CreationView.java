@@ -18,7 +18,7 @@ record CreationView(AnsiStyle style, TextWidth width) {
         DiffRowRenderer renderer = new DiffRowRenderer(style, out);
         int room = width.columns() - ChangeView.ATTRIBUTE_COLUMN - "+ ".length();
         renderer.write(CompactRows.of(creation.values(), room), ChangeView.ATTRIBUTE_COLUMN);
-        renderer.write(CompactRows.packed(creation.valuesByHost(), room), ChangeView.ATTRIBUTE_COLUMN);
+        renderer.write(CompactRows.byHost(creation.valuesByHost(), room), ChangeView.ATTRIBUTE_COLUMN);
         return out.append('\n').toString();
     }
 

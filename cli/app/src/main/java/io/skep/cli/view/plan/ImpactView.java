@@ -8,10 +8,13 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.warning.EngineWarnings;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.data.VolumeWriters;
@@ -99,11 +102,12 @@ public final class ImpactView {
         List<Address> overlapping = overlapping(plan, impact);
         // Leave out the hosts that a warning already reports as unread, so that they are not reported twice.
         Predicate<Address> isListed = Predicate.not(warnedOf(plan)::contains);
+        PlanIndex index = new PlanIndex(plan);
         HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
         RestartImpactView restarts = new RestartImpactView(impact);
         DataImpactView data = new DataImpactView(impact, detail);
         List<Topic> topics = new ArrayList<>(List.of(
-                Topic.plain("Nodes drained, in this order", drains(impact, detail == PlanDetail.FULL)),
+                Topic.plain("Nodes drained, in this order", drains(impact, index, detail == PlanDetail.FULL)),
                 Topic.warning("Hosts that reboot, with all that runs on them", restarts.reboots(/* certain= */ true)),
                 Topic.warning(
                         "Hosts that may reboot, with all that runs on them", restarts.reboots(/* certain= */ false)),
@@ -124,9 +128,10 @@ public final class ImpactView {
                         addresses(impact.hiddenImages(), "the files stay; undo the change to see them again")),
                 Topic.warning("Ports in use that a firewall closes", HostImpactView.closedPorts(impact.closedPorts())),
                 Topic.plain("Units that may restart or stop", restarts.units()),
-                Topic.plain("Volumes that move", movedVolumes(impact)),
+                Topic.plain("Volumes that move", movedVolumes(impact, index)),
                 Topic.warning(
-                        "Volumes restored from a backup, without what was written since", restoredVolumes(impact)),
+                        "Volumes restored from a backup, without what was written since",
+                        restoredVolumes(impact, index)),
                 Topic.warning(
                         "Volumes whose data is replaced",
                         addresses(impact.replacedData(), "any present data is kept as an old copy")),
@@ -147,14 +152,17 @@ public final class ImpactView {
             topics.add(Topic.warning(
                     "The swarm's list of services was not read, so others may be affected too", List.of()));
         }
-        impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
+        impact.quorum()
+                .filter(quorum -> detail == PlanDetail.FULL || isReduced(quorum))
+                .map(ImpactView::quorum)
+                .ifPresent(topics::add);
         if (!data.losses().isEmpty()) {
             topics.add(Topic.warning("Lost for good", losses(data, hosts)));
         } else if (impact.leavingData().isEmpty()
                 && overlapping.isEmpty()
                 && impact.hosts().isEmpty()
                 && impact.providerUpdates().isEmpty()
-                && restoredVolumes(impact).isEmpty()) {
+                && restoredVolumes(impact, index).isEmpty()) {
             topics.add(Topic.plain("Nothing is lost for good", List.of()));
         }
         return topics;
@@ -186,7 +194,7 @@ public final class ImpactView {
      * Lists the batches of nodes in order. Unless the view is {@code full}, a long run of similar batches becomes one
      * line.
      */
-    private static List<Item> drains(PlanImpact impact, boolean full) {
+    private static List<Item> drains(PlanImpact impact, PlanIndex index, boolean full) {
         List<List<Drain>> batches = impact.drains();
         List<Item> items = new ArrayList<>();
         int start = 0;
@@ -199,7 +207,8 @@ public final class ImpactView {
             int length = end - start < SHORTEST_RUN ? 1 : end - start;
             List<String> names = batches.subList(start, start + length).stream()
                     .flatMap(List::stream)
-                    .map(drain -> ControlCharacters.escapeName(drain.node().label()))
+                    .map(drain ->
+                            ControlCharacters.escapeName(hostName(drain.node().host(), index)))
                     .toList();
             String pace = length == 1 ? "" : "; " + names.size() + " nodes, " + batch.size() + " at a time";
             String position = (start + 1) + (length == 1 ? "" : "-" + (start + length));
@@ -218,6 +227,18 @@ public final class ImpactView {
         return first.size() == second.size()
                 && purposes(impact, first).equals(purposes(impact, second))
                 && first.stream().anyMatch(Drain::manager) == second.stream().anyMatch(Drain::manager);
+    }
+
+    /**
+     * Returns a host's label, unless that is made up from an index and the host has another name. The label of {@code
+     * host.worker[1]} is worker-1, which is often the name of {@code host.worker[0]}.
+     */
+    private static String hostName(Address host, PlanIndex index) {
+        boolean isCounted = host.key().filter(key -> !key.startsWith("\"")).isPresent();
+        Entries values = index.spec(host).orElse(Entries.NONE).overlaidWith(index.before(host));
+        return isCounted && values.get("name") instanceof Value.Text(String name) && !name.equals(host.label())
+                ? name + " (" + host + ")"
+                : host.label();
     }
 
     private static String abbreviate(List<String> names) {
@@ -279,31 +300,32 @@ public final class ImpactView {
         };
     }
 
-    private static List<Item> movedVolumes(PlanImpact impact) {
+    private static List<Item> movedVolumes(PlanImpact impact, PlanIndex index) {
         List<Item> items = new ArrayList<>();
         for (VolumeImpact volume : impact.volumes()) {
             if (volume.snapshot().isEmpty()) {
                 String pauses = volume.services().isEmpty() ? "" : "; pauses " + String.join(", ", volume.services());
                 String size = volume.bytes().map(Wording::bytes).orElse("size not known");
                 String outage = volume.parked() ? "; the services are down until the last move" : "";
-                items.add(new Item(route(volume) + pauses, size + outage));
+                items.add(new Item(route(volume, index) + pauses, size + outage));
             }
         }
         return items;
     }
 
-    private static List<Item> restoredVolumes(PlanImpact impact) {
+    private static List<Item> restoredVolumes(PlanImpact impact, PlanIndex index) {
         List<Item> items = new ArrayList<>();
         for (VolumeImpact volume : impact.volumes()) {
-            volume.snapshot().ifPresent(snapshot -> items.add(new Item(route(volume), snapshot)));
+            volume.snapshot().ifPresent(snapshot -> items.add(new Item(route(volume, index), snapshot)));
         }
         return items;
     }
 
     /** Returns a text such as {@code volume.db: alpha -> beta}. */
-    private static String route(VolumeImpact volume) {
-        List<String> hosts =
-                volume.hosts().stream().map(host -> Address.parse(host).label()).toList();
+    private static String route(VolumeImpact volume, PlanIndex index) {
+        List<String> hosts = volume.hosts().stream()
+                .map(host -> hostName(Address.parse(host), index))
+                .toList();
         return volume.address() + ": " + String.join(" -> ", hosts);
     }
 
@@ -317,19 +339,34 @@ public final class ImpactView {
                 .toList();
     }
 
+    /** Returns whether the plan lowers the margin, or a manager is down already. */
+    private static boolean isReduced(QuorumMargin quorum) {
+        return quorum.step().isPresent()
+                || quorum.lowest().reachable() < quorum.lowest().managers();
+    }
+
     private static Topic quorum(QuorumMargin quorum) {
         QuorumMargin.ManagerCount lowest = quorum.lowest();
-        String meaning = switch (Integer.signum(lowest.margin())) {
-            case -1 -> "the swarm has no quorum";
-            case 0 -> "no other manager may fail";
-            default -> lowest.margin() + " more may fail";
-        };
-        String heading = "Lowest quorum margin is " + lowest.margin() + " (" + lowest.reachable() + " of "
-                + lowest.managers() + " managers reachable; " + meaning + ")";
         List<Item> items = quorum.step().stream()
-                .map(step -> new Item(step, "down from " + quorum.before().margin() + " at this step"))
+                .map(step -> new Item(step, "first at this step"))
                 .toList();
-        return new Topic(heading, lowest.margin() < 0, items);
+        boolean onlyShrinks = lowest.reachable() == lowest.managers()
+                && lowest.managers() < quorum.before().managers();
+        String managers = onlyShrinks
+                ? Wording.count(lowest.managers(), "manager") + " instead of "
+                        + quorum.before().managers()
+                : lowest.reachable() + " of " + Wording.count(lowest.managers(), "manager") + " reachable";
+        if (lowest.margin() >= 0) {
+            String mayFail = lowest.margin() == 0 ? "no other" : lowest.margin() + " more";
+            return Topic.plain(
+                    "Lowest quorum margin is " + lowest.margin() + " (" + managers + "; " + mayFail + " may fail)",
+                    items);
+        }
+        return Topic.warning(
+                lowest.managers() == 1
+                        ? "The swarm cannot be managed while its one manager is down"
+                        : "The swarm has no quorum (" + managers + ")",
+                items);
     }
 
     private static List<Item> losses(DataImpactView data, HostImpactView hosts) {

@@ -207,7 +207,11 @@ public final class PlanView {
         SortedSet<String> usedSymbols = new TreeSet<>();
         visible.forEach(change -> usedSymbols.add(change.symbol()));
         usedSymbols.remove(" ");
-        if (usedSymbols.isEmpty() || (detail == PlanDetail.SHORT && usedSymbols.equals(Set.of("+")))) {
+        if (detail == PlanDetail.SHORT) {
+            // Each change has its action in words, which leave open only the order of a replacement.
+            usedSymbols.retainAll(Set.of("-/+", "+/-"));
+        }
+        if (usedSymbols.isEmpty()) {
             return;
         }
         out.append("Resource actions are indicated with the following symbols:\n");
@@ -275,6 +279,11 @@ public final class PlanView {
         out.append(style.bold("Created")).append("\n\n");
         CreationView view = new CreationView(style, width);
         creations.shown().forEach(creation -> out.append(view.render(creation)));
+        if (!creations.parts().isEmpty()) {
+            out.append(style.faint(width.wrapMessage("The totals also count "
+                            + String.join(", ", creations.parts()).replaceFirst(", ([^,]*)$", " and $1") + ".")))
+                    .append("\n\n");
+        }
         omissions.add("defaults"
                 + (creations.derived() == 0 ? "" : " and " + Wording.count(creations.derived(), "derived resource")));
     }

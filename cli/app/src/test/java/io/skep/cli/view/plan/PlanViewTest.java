@@ -101,6 +101,57 @@ class PlanViewTest {
     }
 
     @Test
+    void a_value_that_many_hosts_share_lists_them_in_the_order_of_their_numbers() {
+        Plan plan = plan(
+                genericHost("w1", text("a")),
+                genericHost("w10", text("a")),
+                genericHost("w2", text("a")),
+                genericHost("w3", text("b")));
+
+        assertThat(render(plan)).contains("by host = \"a\" on w1, w2, w10\n", " \"b\" on w3\n");
+    }
+
+    @Test
+    void the_kept_images_of_a_release_are_one_entry() {
+        Difference renewal = difference("services[\"service.web\"]", text("this release"), text("the new release"));
+        Plan plan = plan(
+                update("kept_images.a", entries(), entries(), renewal),
+                update("kept_images.b", entries(), entries(), renewal),
+                update("kept_images.c", entries(), entries(), renewal));
+
+        assertThat(render(plan)).contains("""
+                  #   kept_images.a, kept_images.b, kept_images.c
+                  # (because service.web has a new release)
+
+                """);
+    }
+
+    @Test
+    void a_users_value_is_not_taken_for_a_cause() {
+        Plan plan =
+                plan(update("file.motd", entries(), entries(), difference("content", text("a"), text("a (changed)"))));
+
+        assertThat(render(plan)).contains("content = \"a\" -> \"a (changed)\"");
+    }
+
+    @Test
+    void a_moved_volume_names_its_hosts_by_their_labels() {
+        Plan plan =
+                plan(update("volume.db", entries(), entries(), difference("host", text("s[\"b\"]"), text("s[\"d\"]"))));
+
+        assertThat(render(plan)).contains("host = \"b\" -> \"d\"");
+    }
+
+    @Test
+    void lines_that_cannot_be_compared_are_not_joined_into_one() {
+        Plan plan = plan(
+                update("file.a", entries(), entries(), difference("content", text("a\nb\n"), UNKNOWN)),
+                update("file.b", entries(), entries(), difference("content", SECRET, text("a\nb\n"))));
+
+        assertThat(render(plan)).contains("(2 lines) -> (known after apply)", "(sensitive value) -> <<-EOT\n");
+    }
+
+    @Test
     void a_derived_resource_is_shown_if_the_plan_creates_nothing_else() {
         Change member = SamplePlans.create("firewall_member.web", entries());
 
@@ -154,9 +205,6 @@ class PlanViewTest {
                 difference("labels[\"a.b\"]", Value.NOTHING, text("c"))));
 
         assertThat(render(plan)).isEqualTo("""
-                        Resource actions are indicated with the following symbols:
-                           ~ update in place
-
                         skep will perform the following actions:
 
                         Services

@@ -84,7 +84,7 @@ class SimulatedCommandsTest extends CommandFixture {
         RunResult plan = skep.run("plan");
         RunResult applied = skep.run("apply", "-auto-approve");
 
-        assertThat(plan.out()).contains("node.manager[\"alpha\"] will be updated in place");
+        assertThat(plan.out()).contains("3 nodes will be updated in place:\n  #   node.manager[\"alpha\", ");
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).contains("Unlock bravo").doesNotContain("SWMKEY");
         assertThat(skep.run("plan").out()).contains("No changes.");

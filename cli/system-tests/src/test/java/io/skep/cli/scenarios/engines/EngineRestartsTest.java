@@ -80,8 +80,9 @@ class EngineRestartsTest {
             assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine \"bravo\"");
-            assertThat(plan.contains(
-                            "engine.bravo, which restarts (the node goes out of service and is checked afterward)"))
+            assertThat(
+                            plan.contains(
+                                    "node.bravo will be updated in place\n  # (because its engine restarts; the node goes out of service and is checked afterward)"))
                     .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).isEqualTo(restarts);
         }

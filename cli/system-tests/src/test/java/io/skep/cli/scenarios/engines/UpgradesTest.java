@@ -81,8 +81,8 @@ class UpgradesTest extends FleetFixture {
         RunResult upgraded = skep.run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
-                .contains("engine.worker[\\\"foxtrot\\\"], "
-                        + "which changes version (the node goes out of service and is checked afterward)");
+                .contains("node.worker[\"foxtrot\"] will be updated in place\n  # (because its engine "
+                        + "changes version; the node goes out of service and is checked afterward)");
         assertThat(upgraded.err()).isEmpty();
         assertThat(upgraded.out())
                 .contains("Drain foxtrot before its engine restarts", "Check foxtrot after its engine restart");
@@ -120,7 +120,7 @@ class UpgradesTest extends FleetFixture {
 
         assertThat(plan.out())
                 .contains(
-                        "engine.worker[\\\"foxtrot\\\"], which restarts (the node goes out of service and is checked afterward)");
+                        "node.worker[\"foxtrot\"] will be updated in place\n  # (because its engine restarts; the node goes out of service and is checked afterward)");
         assertThat(changed.err()).isEmpty();
         assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(replicaShortfalls).isEmpty();

@@ -115,7 +115,7 @@ class HostRestartsTest extends FleetFixture {
 
         assertThat(plan.out())
                 .contains(
-                        "host.worker[\\\"delta\\\"], which reboots (the node goes out of service and is checked afterward)",
+                        "node.worker[\"delta\"] will be updated in place\n  # (because its host reboots; the node goes out of service and is checked afterward)",
                         "1. delta  (reboot)",
                         "Hosts that reboot");
         assertThat(resized.err()).isEmpty();

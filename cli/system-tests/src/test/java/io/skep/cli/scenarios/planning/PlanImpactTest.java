@@ -78,7 +78,9 @@ class PlanImpactTest extends FleetFixture {
 
         String plan = succeed("plan", "-out=saved");
         ExpectedWarnings.assertRaised(ClusterWarnings.BRIDGE_NETWORK_RESTART, plan);
-        assertThat(plan).contains("0 of 1 managers reachable").doesNotContain("only manager");
+        assertThat(plan)
+                .contains("cannot be managed while its one manager is down")
+                .doesNotContain("only manager", "margin");
         assertThat(succeed("show", "saved"))
                 .contains("Engines restarted without a drain:\n    host.solo")
                 .doesNotContain("Nodes drained", "drained first");
@@ -106,8 +108,8 @@ class PlanImpactTest extends FleetFixture {
                     service.admin, service.db, service.web  (tasks on nodes that go out of service)
                   Data that may be left behind on a node:
                     service.db: data  (a new task may start without it)
-                  Lowest quorum margin is 0 (2 of 3 managers reachable; no other manager may fail):
-                """, "on bravo  (down from 1 at this step)\n\nWarning: ", "\n\nPlan: 0 to add");
+                  Lowest quorum margin is 0 (2 of 3 managers reachable; no other may fail):
+                """, "on bravo  (first at this step)\n\nWarning: ", "\n\nPlan: 0 to add");
 
         JsonNode impact = JsonMapper.shared()
                 .readTree(succeed("show", "-json", "next.plan"))
@@ -125,12 +127,11 @@ class PlanImpactTest extends FleetFixture {
         String upgrade = TOPOLOGY.replace("27.5", "28.5").replace("batch  = 2", "batch  = 1");
 
         assertThat(plan(upgrade))
-                .contains(
-                        """
+                .contains("""
                           # 9 engines will be updated in place:
                           #   engine.manager["alpha", "bravo", "charlie"], engine.worker[0..5]
                           ~ engine "*" {
-                        """, "# 9 nodes will be updated in place:", "<its engine>, which changes version", "add -full")
+                        """, "# 9 nodes will be updated in place:", "because its engine changes version", "add -full")
                 .contains("1-6. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5"
                         + "  (engine restart; 6 nodes, 1 at a time)\n    7. bravo  (engine restart)\n");
         assertThat(plan(upgrade, "-full"))
@@ -186,7 +187,6 @@ class PlanImpactTest extends FleetFixture {
                     1. worker-5  (removal)
                   Services that may restart or stop:
                     service.db, service.web  (tasks on nodes that go out of service)
-                  Lowest quorum margin is 1 (3 of 3 managers reachable; 1 more may fail).
                   Lost for good:
                     host.worker[5]  (the machine and its disks)
                     service.db: data  (any data in these local volumes on those machines)
@@ -210,8 +210,8 @@ class PlanImpactTest extends FleetFixture {
     @Test
     void a_replaced_manager_lowers_the_margin_and_a_partial_plan_states_none() throws IOException {
         assertThat(plan(TOPOLOGY, "-replace=host.manager[\"bravo\"]"))
-                .contains("1. bravo  (replacement)", "Lowest quorum margin is 0 (2 of 2 managers reachable");
-        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-target=engine.worker[0]"))
+                .contains("1. bravo  (replacement)", "Lowest quorum margin is 0 (2 managers instead of 3");
+        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-full", "-target=engine.worker[0]"))
                 .contains("Impact", "worker")
                 .doesNotContain("quorum margin");
     }
@@ -221,6 +221,33 @@ class PlanImpactTest extends FleetFixture {
         world.vanish("charlie");
 
         assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28"))).contains("Lowest quorum margin is 0 (2 of ");
+    }
+
+    @Test
+    void a_margin_that_stays_is_shown_only_in_the_full_view() throws IOException {
+        String release = TOPOLOGY.replace("nginx:1.27", "nginx:1.28");
+
+        assertThat(plan(release)).doesNotContain("quorum", "symbols");
+        assertThat(plan(release, "-full")).contains("margin is 1 (3 of 3 managers reachable; 1 more may fail).");
+    }
+
+    @Test
+    void a_counted_host_is_drained_under_its_own_name() throws IOException {
+        succeed("destroy", "-auto-approve");
+        String named = TOPOLOGY.replace("count = 6", "count = 6\n name = \"worker-${count.index + 1}\"");
+        writeTopology(named);
+        succeed("apply", "-auto-approve");
+
+        assertThat(plan(named, "-replace=host.worker[0]"))
+                .contains("1. worker-1 (host.worker[0])  (replacement)")
+                .contains("# engine.worker[0] must be replaced\n  # (because its host is replaced)\n\n");
+    }
+
+    @Test
+    void a_teardown_groups_the_managers_and_repeats_no_reason() throws IOException {
+        assertThat(plan(TOPOLOGY, "-destroy"))
+                .contains("# 3 hosts will be destroyed:")
+                .doesNotContain("(because");
     }
 
     @Test

@@ -161,6 +161,8 @@ class ShortPlanTest {
                       + sites         = { "stats.example.org" = { port = 3000,
                                                                   service = "umami_umami" } }
 
+                The totals also count 1 backup, 3 engines, 3 firewalls and 3 nodes.
+
                 Not shown: defaults and 14 derived resources. To see everything, add -full.
                 """);
         assertThat(plan).contains("Plan: 32 to add, 0 to change, 0 to destroy.");
@@ -210,6 +212,29 @@ class ShortPlanTest {
                 .hasValueSatisfying(violation -> assertThat(violation).contains("lacks", "==bravo"));
         assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView.replace("# firewall_member", "# ")))
                 .contains("the plan does not name firewall_member.node[\"charlie\"]");
+    }
+
+    @Test
+    void an_empty_string_that_the_user_gives_a_module_is_shown() throws IOException {
+        Files.writeString(
+                directory.resolve("main.hcl"),
+                TOPOLOGY.replace("resolve_image =", "sysctls = { b = \"\" }\n resolve_image ="));
+
+        assertThat(run("plan")).contains("{ b = \"\" }");
+    }
+
+    @Test
+    void only_the_users_own_volumes_are_a_hazard_when_a_proxy_loses_its_host() throws IOException {
+        run("apply", "-auto-approve");
+        assertThat(run("plan", "-replace=host.node[\"alpha\"]"))
+                .contains("module.caddy.service.proxy: caddy-config, caddy-data")
+                .doesNotContain("local-data-", "no longer mounts");
+
+        Files.writeString(
+                directory.resolve("main.hcl"),
+                TOPOLOGY.replace("resolve_image =", "volumes = { \"/srv\" = \"pages\" }\n resolve_image ="));
+        run("apply", "-auto-approve");
+        assertThat(run("plan", "-replace=host.node[\"alpha\"]")).contains("local-data-lost", "\"pages\"");
     }
 
     private String run(String... arguments) {

@@ -79,7 +79,7 @@ class TargetsTest {
                 .collect(Collectors.joining());
         project.write(object("a", "a") + object("b", "b") + object("c", "c", "target = fake_object.b.id") + outputs)
                 .apply();
-        assertThat(project.run(0, "destroy", "-auto-approve", option)).doesNotContain("all resources are being");
+        assertThat(project.run(0, "destroy", "-auto-approve", option)).contains("it is selected for destruction");
         assertThat(provider.objects()).hasSize(1);
         assertThat(project.run(0, "output")).contains("a = ").doesNotContain("b = ");
     }

@@ -228,7 +228,7 @@ class HostSettingsTest {
         fleet.edit("hello", "goodbye");
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
                 .containsSubsequence(
-                        "file.motd (changed)",
+                        "because file.motd changes",
                         "Drain",
                         "/etc/motd on w-0",
                         "Restart Docker Engine or reboot w-0",

@@ -37,7 +37,7 @@ class ProviderVmsTest extends ProviderVmsFixture {
         changes.clear();
 
         edit("memory   = 1", "memory   = 2");
-        assertThat(succeed("plan", "-full")).contains("which may restart for memory");
+        assertThat(succeed("plan", "-full")).contains("] may restart for memory)");
         apply();
 
         assertThat(changes)
