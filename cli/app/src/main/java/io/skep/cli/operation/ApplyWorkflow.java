@@ -30,6 +30,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
@@ -391,7 +392,7 @@ public final class ApplyWorkflow {
 
         @Override
         public void progress(String text) {
-            reporter.display().print(text);
+            reporter.display().onEvent(new Event.ReadProgress(text));
         }
 
         @Override
