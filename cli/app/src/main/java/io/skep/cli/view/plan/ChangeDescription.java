@@ -93,10 +93,16 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.Replace replace -> replace.differences();
             case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
         };
-        return differences.stream()
+        List<String> causes = differences.stream()
                 .flatMap(difference -> InducedDifferences.cause(change.address(), difference).stream())
                 .distinct()
                 .toList();
+        // A new host implies a new engine and node.
+        return causes.contains("its host is replaced")
+                ? causes.stream()
+                        .filter(cause -> !cause.matches("its (engine|node) is replaced"))
+                        .toList()
+                : causes;
     }
 
     private static Optional<List<DiffRow>> plannedRows(Change change) {

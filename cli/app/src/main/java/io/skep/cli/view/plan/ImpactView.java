@@ -78,14 +78,22 @@ public final class ImpactView {
             String heading = topic.heading() + (topic.items().isEmpty() ? "." : ":");
             out.append(width.wrapLine("  " + (topic.severe() ? style.red(heading) : heading), ""))
                     .append('\n');
-            for (Item item : topic.items()) {
-                String position = item.position().isEmpty() ? "" : item.position() + ". ";
-                String note = item.note().isEmpty() ? "" : style.faint("  (" + item.note() + ")");
-                out.append(width.wrapLine("    " + position + item.subject() + note, "  "))
-                        .append('\n');
-            }
+            topic.items().forEach(item -> out.append(render(item, style, width)).append('\n'));
         }
         return out.append('\n').toString();
+    }
+
+    /** A note that does not fit beside its subject starts a line of its own. */
+    private static String render(Item item, AnsiStyle style, TextWidth width) {
+        String subject = "    " + (item.position().isEmpty() ? "" : item.position() + ". ") + item.subject();
+        if (item.note().isEmpty()) {
+            return width.wrapLine(subject, "  ");
+        }
+        String note = style.faint("(" + item.note() + ")");
+        String beside = width.wrapLine(subject + "  " + note, "  ");
+        return beside.contains("\n")
+                ? width.wrapLine(subject, "  ") + "\n" + width.wrapLine("      " + note, " ")
+                : beside;
     }
 
     /** Returns the topics. There are none for a plan that only adds resources and has no impact. */

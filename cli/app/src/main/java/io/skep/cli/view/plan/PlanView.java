@@ -263,7 +263,7 @@ public final class PlanView {
         forEachRemovalHeading((heading, removals) -> writeSection(
                 heading, removals, detail == PlanDetail.SHORT ? changeView::plannedBriefly : changeView::planned));
         if (detail == PlanDetail.SHORT && visible.stream().anyMatch(DeletionRows::covers)) {
-            omissions.add("the other values of what is destroyed");
+            omissions.add("other values of what is destroyed");
         }
     }
 

@@ -127,6 +127,14 @@ class PlanViewTest {
     }
 
     @Test
+    void a_note_of_the_impact_that_does_not_fit_gets_its_own_line() {
+        Plan plan = withSteps(update("service.redis", SERVICE, SERVICE, difference("image", text("a"), text("b"))));
+
+        assertThat(render(plan, PlanDetail.SHORT, TextWidth.ofTerminal(40)))
+                .contains("    service.redis\n      (rolling update: image)\n");
+    }
+
+    @Test
     void a_users_value_is_not_taken_for_a_cause() {
         Plan plan =
                 plan(update("file.motd", entries(), entries(), difference("content", text("a"), text("a (changed)"))));
@@ -294,7 +302,7 @@ class PlanViewTest {
                   # network.old will be removed from the state, but will not be destroyed
                   # (because it is gone already)
 
-                Not shown: the other values of what is destroyed. To see everything, add -full.
+                Not shown: other values of what is destroyed. To see everything, add -full.
 
                 Plan: 0 to add, 1 to change, 2 to destroy, 1 to forget.
                 """);

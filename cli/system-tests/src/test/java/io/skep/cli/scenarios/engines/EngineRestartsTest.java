@@ -125,7 +125,7 @@ class EngineRestartsTest {
             restartCount.set(0);
             String output = skep.run("apply", "-auto-approve").out();
 
-            assertThat(output.contains("engine.bravo, which restarts"))
+            assertThat(output.contains("because its engine restarts"))
                     .as(output)
                     .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).as(output).isEqualTo(restarts);

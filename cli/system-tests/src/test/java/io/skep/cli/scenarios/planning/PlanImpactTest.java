@@ -240,7 +240,7 @@ class PlanImpactTest extends FleetFixture {
 
         assertThat(plan(named, "-replace=host.worker[0]"))
                 .contains("1. worker-1 (host.worker[0])  (replacement)")
-                .contains("# engine.worker[0] must be replaced\n  # (because its host is replaced)\n\n");
+                .contains("# node.worker[0] must be replaced\n  # (because its host is replaced)\n\n");
     }
 
     @Test

@@ -93,6 +93,17 @@ class KeepalivedModuleTest extends FleetFixture {
     }
 
     @Test
+    void the_new_module_is_shown_by_its_inputs_although_the_hosts_have_curl() throws IOException {
+        writeTopology(HOSTS + "package \"curl\" {\n hosts = values(host.p)\n names = [\"curl\"]\n}\n");
+        apply();
+        writeModule("host.p", ADDRESS);
+
+        assertThat(succeed("plan"))
+                .contains("= \"skep/keepalived\"", "[\"curl\"] -> [\"curl\", \"keepalived\"]")
+                .doesNotContain("vrrp_script", "unit.keepalived");
+    }
+
+    @Test
     void two_calls_share_their_hosts() throws IOException {
         writeModule(PAIR, """
                 count     = 2
