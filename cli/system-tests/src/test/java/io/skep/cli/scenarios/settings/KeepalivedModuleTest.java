@@ -99,7 +99,7 @@ class KeepalivedModuleTest extends FleetFixture {
         writeModule("host.p", ADDRESS);
 
         assertThat(succeed("plan"))
-                .contains("= \"skep/keepalived\"", "[\"curl\"] -> [\"curl\", \"keepalived\"]")
+                .contains("= \"skep/keepalived\"", "# 3 package settings will be updated in place")
                 .doesNotContain("vrrp_script", "unit.keepalived");
     }
 
