@@ -36,7 +36,7 @@ public final class SwarmQuery {
     }
 
     private static int run(SessionOptions options, boolean showsSwarm, QueryAction query) throws Exception {
-        return options.run(session -> session.withTopologyOrState((topology, loaded) -> {
+        CommandSession.SessionAction action = session -> session.withTopologyOrState((topology, loaded) -> {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {
@@ -55,6 +55,8 @@ public final class SwarmQuery {
             } catch (RemoteException e) {
                 throw new UserError(Wording.sentence(String.valueOf(e.getMessage())), e);
             }
-        }));
+        });
+        // Standard output may be a dump or a log, which a warning about the topology would corrupt.
+        return options.output().json() ? options.run(action) : options.runReportingToStandardError(action);
     }
 }

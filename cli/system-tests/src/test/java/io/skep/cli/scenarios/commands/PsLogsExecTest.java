@@ -195,6 +195,20 @@ class PsLogsExecTest extends FleetFixture {
         assertThat(dumpTo(out)).isEqualTo(1);
     }
 
+    @Test
+    void a_warning_about_the_topology_stays_out_of_a_dump() throws IOException {
+        write("compose.yaml", "services: { agent: { image: 'agent:1', privileged: true } }");
+        writeTopology(TOPOLOGY + "stack \"tools\" { compose = \"compose.yaml\" }");
+        world.engine("delta").containersAnswer(List.of("dump"), 0, "rows\n", "");
+
+        RunResult dump = expect(0, "exec", "-service=web", "-host=delta", "--", "dump");
+
+        assertThat(dump.out()).isEqualTo("rows\n");
+        assertThat(dump.err()).contains("compose-host-access-ignored");
+        assertThat(expect(0, "logs", "web").out()).doesNotContain("Warning");
+        assertThat(expect(0, "ps").out()).startsWith("TASK");
+    }
+
     private int dumpTo(PrintStream out) {
         CommandContext context = new CommandContext(
                 InputStream.nullInputStream(),
