@@ -7,7 +7,7 @@ build_profile=-Dquick build_directory=target/quick
 # Removes what would let a test act as the developer, or change what skep does in it. pom.xml turns off metadata services.
 clean_environment() {
     unset "${!AWS_@}" "${!AZURE_@}" "${!CLOUDSDK_@}" "${!CLOUDSTACK_@}" "${!DIGITALOCEAN_@}" "${!GCE_@}" "${!GCLOUD_@}" \
-        "${!GOOGLE_@}" "${!HCLOUD_@}" "${!LINODE_@}" "${!OS_@}" "${!MACHINE_@}" "${!PG@}" SSH_AUTH_SOCK
+        "${!GOOGLE_@}" "${!HCLOUD_@}" "${!LINODE_@}" "${!OS_@}" "${!MACHINE_@}" "${!PG@}" "${!SOPS_@}" SSH_AUTH_SOCK
     local name
     for name in "${!SKEP_@}"; do
         case $name in
@@ -152,6 +152,19 @@ ready_s3_server() {
     fi
 }
 
+# SOPS and age, with which the guide to secrets is followed.
+ready_sops() {
+    local directory=${home:?}/target/sops
+    command -v age-keygen >/dev/null 2>&1 || install_packages "age, which makes the key for SOPS," age
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program go-sops-3.13.1-hfc2019e_1 598feb84ead805c0e51c23eda80f109448a697752a54e98972ed2d0200d3e2a9 "30 MB" "$directory" sops
+    else
+        command -v sops >/dev/null 2>&1 || stop "the tests need sops. Install SOPS 3.13 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v sops)" "$directory/bin/sops"
+    fi
+}
+
 # ready_providers NAME...: adds Terraform providers to a filesystem mirror. AWS has a mirror of its own, because of its size.
 ready_providers() {
     local name pin directory
@@ -256,7 +269,11 @@ build_host_images() {
 # prepare_area AREA: what only the tests of that area need.
 prepare_area() {
     case $1 in
-    backends | recovery | services | volumes) ready_s3_server ;;
+    backends | recovery | volumes) ready_s3_server ;;
+    services)
+        ready_s3_server
+        ready_sops
+        ;;
     clouds) bin/cloud-init-image.sh >/dev/null ;;
     compose) bin/nftables-module.sh target/images >/dev/null ;;
     providers)

@@ -9,6 +9,7 @@ import java.util.StringJoiner;
 /** Words counts and long lists the same way in every message. */
 public final class Wording {
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
+    private static final int MAX_ERROR_OUTPUT = 2000;
 
     private Wording() {}
 
@@ -64,6 +65,16 @@ public final class Wording {
                 .reduce((_, line) -> line)
                 .map(line -> ". Last output: " + line.strip())
                 .orElse("");
+    }
+
+    /** Returns a program's error output for a message. A long one loses its middle, because the cause may be at either end. */
+    public static String errorOutput(String output) {
+        String text = output.strip();
+        if (text.length() <= MAX_ERROR_OUTPUT) {
+            return text;
+        }
+        int half = MAX_ERROR_OUTPUT / 2;
+        return text.substring(0, half) + " [...] " + text.substring(text.length() - half);
     }
 
     /** Turns a message in lower case and without a period into a sentence. */

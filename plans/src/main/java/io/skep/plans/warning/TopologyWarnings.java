@@ -71,7 +71,8 @@ public final class TopologyWarnings {
                     "variable-not-set",
                     "No value for variable",
                     "A variable has neither a value nor a default. `skep validate` treats it as unknown, so it"
-                            + " cannot check the settings that use it. `skep status` and `skep volume list` go by the state instead, also if an environment variable is not set."
+                            + " cannot check the settings that use it. `skep status` and `skep volume list` go by the state instead, also if an environment variable is not set"
+                            + " or a `program` fails."
                             + " A plan is refused until the variable has a value.",
                     "Set the variable with `-var`, with `SKEP_VAR_name` or in `skep.skepvars`. Accept the warning"
                             + " in the `skep` block if you validate without values on purpose.")

@@ -126,13 +126,17 @@ public final class InitializedDatabases implements PlanCheck {
             if (from.isEmpty() || to.isEmpty() || from.equals(to) || !keepsData(Database.POSTGRES)) {
                 return Optional.empty();
             }
-            return Optional.of(ServiceWarnings.POSTGRES_MAJOR_VERSION
-                    .about(
-                            address,
-                            context.describe(address) + " goes from PostgreSQL " + from.get() + " to " + to.get()
-                                    + " on the same volume. The new version cannot read the old one's data.")
-                    .withHint("Keep version " + from.get() + ", or save the data with pg_dumpall, give the service a"
-                            + " new volume, and restore the dump there."));
+            return Optional.of(
+                    ServiceWarnings.POSTGRES_MAJOR_VERSION
+                            .about(
+                                    address,
+                                    context.describe(address) + " goes from PostgreSQL " + from.get() + " to "
+                                            + to.get()
+                                            + " on the same volume. The new version cannot read the old one's data.")
+                            .withHint(
+                                    "Keep version " + from.get()
+                                            + ", or save the data with pg_dumpall, give the service a"
+                                            + " new volume, and restore the dump there. See docs/guides/backups.md#upgrade-postgresql."));
         }
 
         private static Optional<String> postgresVersion(ServiceSpec spec) {

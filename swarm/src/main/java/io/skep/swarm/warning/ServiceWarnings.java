@@ -172,10 +172,9 @@ public final class ServiceWarnings {
             "PostgreSQL changes its major version",
             "The image's tag names another major version of PostgreSQL, and the service keeps its volume. PostgreSQL"
                     + " cannot read the files of another major version, so it does not start, or starts with an empty database.",
-            "Stop the database's clients, and run `skep exec -service=NAME -- pg_dumpall -U postgres > dump.sql`. Give the new"
-                    + " version a new volume, with a `volume` block of another label, and apply. Then load the dump with"
-                    + " `skep exec -service=NAME -stdin -- psql -U postgres < dump.sql`. If you have"
-                    + " already run `pg_upgrade` on the volume, go ahead.");
+            "Stop the database's clients, and save a dump with `pg_dumpall`. Give the new version a new volume,"
+                    + " with a second `volume` block, and load the dump there. `docs/guides/backups.md` has the commands."
+                    + " If you have already run `pg_upgrade` on the volume, go ahead.");
 
     public static final WarningType IMAGE_NOT_RESOLVED = WarningType.hazard(
                     Risk.OUTAGE,

@@ -197,7 +197,7 @@ public record LoadedTopology(
         return problems.stream().anyMatch(DiagnosticKind.PROVIDER_UNUSABLE::matches);
     }
 
-    /** Returns whether reading the topology failed only because variables or environment variables are not set. */
+    /** Returns whether reading the topology failed only because variables, the environment or programs gave no value. */
     public boolean lacksOnlyValues() {
         List<Diagnostic> errors = problems.stream().filter(Diagnostic::isError).toList();
         return !errors.isEmpty() && errors.stream().allMatch(LoadedTopology::isUnsetValue);
@@ -205,7 +205,7 @@ public record LoadedTopology(
 
     private static boolean isUnsetValue(Diagnostic problem) {
         return DiagnosticKind.VARIABLE_NOT_SET.matches(problem)
-                || problem.summary().equals(LocalEnvironment.NOT_SET);
+                || LocalEnvironment.UNAVAILABLE.contains(problem.summary());
     }
 
     /** Returns whether the sensitive settings of the state's hosts and providers, such as API tokens, are at hand. */

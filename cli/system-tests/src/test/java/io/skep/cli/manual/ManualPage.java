@@ -76,6 +76,13 @@ public record ManualPage(Path file, String text) {
         return BLOCK.matcher(text).results().map(ManualPage::toBlock).toList();
     }
 
+    /** Returns the blocks whose fence leaves them to a test, with {@code test=NAME}. */
+    public List<PageBlock> blocksOf(Class<?> test) {
+        return blocks().stream()
+                .filter(block -> block.options().contains("test=" + test.getSimpleName()))
+                .toList();
+    }
+
     /** Returns the place of a block for a message, such as {@code docs/tutorial.md:12}. */
     public String placeOf(PageBlock block) {
         return home().relativize(file) + ":"

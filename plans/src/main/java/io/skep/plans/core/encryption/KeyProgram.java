@@ -2,6 +2,7 @@ package io.skep.plans.core.encryption;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.Inspection;
+import io.skep.plans.text.Wording;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,7 +38,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class KeyProgram implements KeySource {
     private static final String KIND = "program";
     private static final int MAX_RESPONSE_BYTES = 64 * 1024;
-    private static final int MAX_STDERR_LENGTH = 200;
     private static final int MAX_HANDLE_LENGTH = 16 * 1024;
 
     private final List<String> command;
@@ -167,7 +167,7 @@ public final class KeyProgram implements KeySource {
 
     private static String formatStderr(byte[] stderr) {
         String text = new String(stderr, StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}+", " ");
-        return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(text.length(), MAX_STDERR_LENGTH));
+        return text.isEmpty() ? "" : ": " + Wording.errorOutput(text);
     }
 
     private UserError failure(String reason) {

@@ -85,6 +85,20 @@ class ProgramSecretsTest extends CommandFixture {
         assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" exited with status 1", "password.txt");
     }
 
+    @Test
+    void status_works_while_the_program_fails_or_is_missing() throws IOException {
+        Files.delete(directory.resolve("password.txt"));
+        assertStatusGoesByState("Program failed");
+
+        writeTopology(TOPOLOGY.replace("\"cat\"", "\"/no/such/program\""));
+        assertStatusGoesByState("Program cannot be run");
+    }
+
+    private void assertStatusGoesByState(String cause) {
+        RunResult status = expect(0, "status");
+        assertThat(status.out() + status.err()).contains("Warning: " + cause, "The state stands in", "3/3");
+    }
+
     private List<String> filesContaining(String text) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)

@@ -4,6 +4,7 @@ import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.function.Outside;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -22,11 +24,14 @@ import java.util.regex.Pattern;
  */
 public final class LocalEnvironment implements Outside {
 
-    /** The summary of the error for an environment variable that is not set. */
-    public static final String NOT_SET = "Environment variable not set";
+    private static final String NOT_SET = "Environment variable not set";
+    private static final String FAILED = "Program failed";
+    private static final String CANNOT_RUN = "Program cannot be run";
+
+    /** The summaries of the errors for a value that this machine cannot supply, although the topology may be correct. */
+    public static final Set<String> UNAVAILABLE = Set.of(NOT_SET, FAILED, CANNOT_RUN);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int MAX_STDERR_LENGTH = 300;
 
     private final Map<String, String> environment;
     private final Path directory;
@@ -99,16 +104,15 @@ public final class LocalEnvironment implements Outside {
                             command, Optional.of(directory), Optional.empty(), TIMEOUT, _ -> {}, _ -> {})
                     .run();
             if (!result.isSuccess()) {
-                String stderr = result.stderr().strip();
                 throw OperandException.of(
-                        "Program failed",
+                        FAILED,
                         "\"" + name + "\" exited with status " + result.exitCode() + ": "
-                                + stderr.substring(0, Math.min(MAX_STDERR_LENGTH, stderr.length())));
+                                + Wording.errorOutput(result.stderr()));
             }
             String stdout = result.stdout();
             return stdout.endsWith("\n") ? stdout.substring(0, stdout.length() - 1) : stdout;
         } catch (IOException e) {
-            throw OperandException.of("Program cannot be run", "\"" + name + "\" cannot be run: " + e.getMessage());
+            throw OperandException.of(CANNOT_RUN, "\"" + name + "\" cannot be run: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw OperandException.of("Program interrupted", "\"" + name + "\" was interrupted.");

@@ -83,6 +83,18 @@ class LocalEnvironmentTest {
     }
 
     @Test
+    void shows_both_ends_of_a_long_error_output() throws IOException {
+        Files.writeString(
+                directory.resolve("log"), "cannot decrypt\n" + "trying a key\n".repeat(1000) + "sign in first");
+
+        tryEvaluate("program(\"sh\", \"-c\", \"cat log >&2; exit 1\")", functions(Map.of()));
+
+        assertThat(diagnostics.list().getFirst().detail())
+                .contains("cannot decrypt", "[...]", "sign in first")
+                .hasSizeLessThan(2100);
+    }
+
+    @Test
     void file_only_functions_do_not_run_programs() {
         assertThat(tryEvaluate("program(\"touch\", \"there\")", Functions.in(directory)))
                 .isEmpty();
