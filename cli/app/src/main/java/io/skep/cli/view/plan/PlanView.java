@@ -208,8 +208,8 @@ public final class PlanView {
         visible.forEach(change -> usedSymbols.add(change.symbol()));
         usedSymbols.remove(" ");
         if (detail == PlanDetail.SHORT) {
-            // Each change has its action in words, which leave open only the order of a replacement.
-            usedSymbols.retainAll(Set.of("-/+", "+/-"));
+            // Each change has its action in words, so only the less obvious symbols need a legend.
+            usedSymbols.retainAll(Set.of("-/+", "+/-", "<="));
         }
         if (usedSymbols.isEmpty()) {
             return;
