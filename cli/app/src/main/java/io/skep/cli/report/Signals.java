@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.plans.text.Inspection;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -64,6 +65,7 @@ public final class Signals implements AutoCloseable {
 
     /** Java cannot raise a signal that it does not handle, so a shell sends it. */
     private static void suspend() {
+        Inspection.refuse("start a process");
         try {
             Object handler =
                     setHandler("TSTP", load("SignalHandler").getField("SIG_DFL").get(null));

@@ -1,5 +1,6 @@
 package io.skep.cli.terminal;
 
+import io.skep.plans.text.Inspection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ public record WindowSize(int rows, int columns) {
      * process, so call it again only after a resize.
      */
     public static Optional<WindowSize> measure() {
+        Inspection.refuse("start a process");
         // stty measures its standard input. It gets skep's own descriptor, because after su the device cannot be opened
         // again.
         ProcessBuilder stty = new ProcessBuilder("/bin/sh", "-c", "exec stty size <&1 >&2")
