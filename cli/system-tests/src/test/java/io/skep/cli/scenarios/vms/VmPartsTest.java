@@ -43,7 +43,7 @@ class VmPartsTest extends ProviderVmsFixture {
         changes.clear();
 
         edit("kernel 1", "kernel 2");
-        assertThat(succeed("plan", "-full")).contains("may restart for fake_record.config[\\\"echo\\\"] (note)");
+        assertThat(succeed("plan", "-full")).contains("may restart for fake_record.config[\"echo\"] (note)");
         apply();
         assertEachInItsTurn(5);
     }
