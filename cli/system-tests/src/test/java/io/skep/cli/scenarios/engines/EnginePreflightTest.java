@@ -133,7 +133,7 @@ class EnginePreflightTest extends FleetFixture {
                 .hasValue(2);
         assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON_JSON))).isEqualTo(before);
         assertThat(skep.run("status").out()).doesNotContain("drain");
-        assertThat(skep.run("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
+        assertThat(skep.run("plan").out()).contains("3 engines will be updated", "engine.a, engine.b, engine.c");
     }
 
     @Test
