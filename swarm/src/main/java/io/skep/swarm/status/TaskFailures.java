@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
  *
  * @param count the number of failed tasks
  * @param lastError the error of the task that failed last
+ * @param repeated whether the replacement of a failed task has failed too. A power cut fails many tasks, but each only once.
  */
-public record TaskFailures(int count, String lastError) {
-    public static final TaskFailures NONE = new TaskFailures(0, "");
+public record TaskFailures(int count, String lastError, boolean repeated) {
+    public static final TaskFailures NONE = new TaskFailures(0, "", /* repeated= */ false);
 
     /** The error of a task that should have kept running, but has succeeded. */
     public static final String CLEAN_EXIT = "the task exited with code 0";
@@ -82,7 +83,8 @@ public record TaskFailures(int count, String lastError) {
             return NONE;
         }
         String error = failed.getLast().error();
-        return new TaskFailures(failed.size(), error.isEmpty() ? CLEAN_EXIT : error);
+        boolean repeated = bySlot(failed).size() < failed.size();
+        return new TaskFailures(failed.size(), error.isEmpty() ? CLEAN_EXIT : error, repeated);
     }
 
     /**

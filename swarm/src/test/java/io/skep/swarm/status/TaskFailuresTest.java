@@ -18,7 +18,19 @@ class TaskFailuresTest {
     @Test
     void a_crash_loop_shows_while_its_newest_task_runs() {
         assertThat(failuresAt(4, task(0, 1, "failed"), task(1, 2, "failed"), task(2, 2, "running")))
-                .isEqualTo(new TaskFailures(2, "exit at 2"));
+                .isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ true));
+    }
+
+    @Test
+    void replicas_that_each_failed_once_are_no_crash_loop() {
+        TaskFailures afterPowerCut = failuresAt(
+                4,
+                task(0, 2, "failed"),
+                task(2, 2, "running"),
+                task(0, 2, "failed").put("Slot", 2),
+                task(2, 2, "running").put("Slot", 2));
+
+        assertThat(afterPowerCut).isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ false));
     }
 
     @Test

@@ -50,7 +50,7 @@ public enum ServiceCondition {
         } else if (service.withoutNode()) {
             return NO_NODE;
         } else if (service.failures().count() > 0) {
-            return service.failures().count() > 1 ? FAILING : RECENTLY_FAILED;
+            return service.failures().repeated() ? FAILING : RECENTLY_FAILED;
         } else if (!service.startError().isEmpty()) {
             return PENDING;
         } else if (service.schedule().isPresent()) {
