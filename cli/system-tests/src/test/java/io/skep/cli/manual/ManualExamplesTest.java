@@ -33,8 +33,7 @@ class ManualExamplesTest {
     static List<String> pagesWithExamples() throws IOException {
         List<String> names = new ArrayList<>();
         for (String name : ManualPage.names()) {
-            boolean hasExample =
-                    ManualPage.read(name).blocks().stream().anyMatch(ManualExamplesTest::isSimulatedSession);
+            boolean hasExample = ManualPage.read(name).blocks().stream().anyMatch(ManualExamplesTest::runsCommands);
             if (hasExample && name.contains(System.getProperty("skep.page", ""))) {
                 names.add(name);
             }
@@ -90,6 +89,10 @@ class ManualExamplesTest {
         }
 
         assertThat(untested).as("blocks with a prompt that no test runs").isEmpty();
+    }
+
+    private static boolean runsCommands(PageBlock block) {
+        return isSimulatedSession(block) || block.language().equals(ManualPage.HIDDEN_STEPS);
     }
 
     private static boolean isSimulatedSession(PageBlock block) {
