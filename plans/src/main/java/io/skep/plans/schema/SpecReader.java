@@ -116,8 +116,17 @@ public final class SpecReader<T extends Record> {
         }
     }
 
-    /** How to read one record component. It gets {@code otherwise} if its field is unset. */
-    private record Component(String field, Conversion conversion, Object otherwise) {}
+    /** How to read one record component. It gets {@code otherwise} if its field is unset or has the schema's default. */
+    private record Component(String field, Conversion conversion, Value schemaDefault, Object otherwise) {
+        Object read(Entries values, Reading outer) {
+            Value value = values.get(field);
+            // This holds for most fields, and a plan reads each spec many times.
+            if (value instanceof Value.Nothing || value.equals(schemaDefault)) {
+                return otherwise;
+            }
+            return conversion.convertOrElse(value, new Reading(field, outer.unknown(), outer.isStrict()), otherwise);
+        }
+    }
 
     private final Constructor<T> constructor;
     private final List<Component> components = new ArrayList<>();
@@ -172,10 +181,7 @@ public final class SpecReader<T extends Record> {
     private Object[] arguments(Entries values, Reading outer) {
         Object[] arguments = new Object[components.size()];
         for (int index = 0; index < arguments.length; index++) {
-            Component component = components.get(index);
-            Reading reading = new Reading(component.field(), outer.unknown(), outer.isStrict());
-            arguments[index] =
-                    component.conversion().convertOrElse(values.get(component.field()), reading, component.otherwise());
+            arguments[index] = components.get(index).read(values, outer);
         }
         return arguments;
     }
@@ -207,11 +213,9 @@ public final class SpecReader<T extends Record> {
                         .converter()
                         .convert(Values.text(fallback.value()), reading)
                         .orElseThrow();
+        Value schemaDefault = attribute.map(Attribute::defaultValue).orElse(Value.NOTHING);
         return new Component(
-                field,
-                conversion,
-                conversion.convertOrElse(
-                        attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), reading, otherwise));
+                field, conversion, schemaDefault, conversion.convertOrElse(schemaDefault, reading, otherwise));
     }
 
     private static String snakeCase(String name) {

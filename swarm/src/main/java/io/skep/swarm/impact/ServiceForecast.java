@@ -279,14 +279,17 @@ final class ServiceForecast {
                 || update.change() instanceof Change.Replace) {
             return List.of();
         }
-        List<Address> attached = new ArrayList<>(before.networks());
-        attached.addAll(ServiceSpec.of(context.spec(update.address()).orElse(Entries.NONE))
-                .networks());
         return context.addresses(Kinds.NETWORK).stream()
                 .map(Address::withoutDeposedSuffix)
                 .distinct()
-                .filter(network -> attached.contains(network) && interruptsUsersOf(network))
+                .filter(network -> interruptsUsersOf(network) && isOrWillBeOn(network))
                 .toList();
+    }
+
+    private boolean isOrWillBeOn(Address network) {
+        ServiceSpec desired =
+                ServiceSpec.of(swarm.context().spec(update.address()).orElse(Entries.NONE));
+        return before.networks().contains(network) || desired.networks().contains(network);
     }
 
     /**

@@ -87,9 +87,10 @@ public final class FutureSecrets {
     }
 
     private static boolean hasSecret(Value value, Set<Value> visited) {
-        return OpaqueValues.leaves(value)
-                .anyMatch(leaf -> leaf instanceof Later later
+        return OpaqueValues.anyMatch(
+                value,
+                part -> part instanceof Later later
                         ? visited.add(later) && hasSecret(undisclosed(later), visited)
-                        : OpaqueValues.isSecret(leaf));
+                        : OpaqueValues.isSecret(part));
     }
 }

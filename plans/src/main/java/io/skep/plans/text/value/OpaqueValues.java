@@ -76,7 +76,8 @@ public final class OpaqueValues {
         return containsSecret(value) ? mapElements(value, OpaqueValues::reveal) : value;
     }
 
-    private static boolean anyMatch(Value value, Predicate<Value> predicate) {
+    /** Returns whether the value or any part of it matches. Much cheaper than a search of its {@link #leaves}. */
+    static boolean anyMatch(Value value, Predicate<Value> predicate) {
         return predicate.test(value)
                 || switch (value) {
                     case Items(var items) -> items.stream().anyMatch(item -> anyMatch(item, predicate));
