@@ -99,6 +99,7 @@ public record TaskFailures(int count, String lastError, boolean repeated) {
                 .takeWhile(task -> !(slot.getLast().isRunning()
                         && BACKUP_ERROR.matcher(task.error()).find()))
                 .filter(TaskFailures::hasCrashed)
+                .filter(task -> !(slot.getLast().isRunning() && wasReplacedBeforeItEnded(task, slot)))
                 .filter(task -> !(slot.getLast().isRunning()
                         && RESTORE_ERROR.matcher(task.error()).find()))
                 .toList();
@@ -109,6 +110,18 @@ public record TaskFailures(int count, String lastError, boolean repeated) {
                 .map(task -> Duration.between(startTime(task), endTime(task)).multipliedBy(2))
                 .reduce(RECOVERY_PERIOD, (first, second) -> first.compareTo(second) > 0 ? first : second);
         return !failed.isEmpty() && now.isBefore(endTime(failed.getFirst()).plus(recoveryPeriod)) ? failed : List.of();
+    }
+
+    /**
+     * Returns whether the swarm had already moved a task to another node when its end was reported. A host that returns
+     * after a power cut reports its old tasks as failed, which says nothing about the tasks that replaced them.
+     */
+    private static boolean wasReplacedBeforeItEnded(SwarmTask task, List<SwarmTask> slot) {
+        return slot.stream()
+                .skip(slot.indexOf(task) + 1L)
+                .limit(1)
+                .anyMatch(replacement -> !replacement.nodeId().equals(task.nodeId())
+                        && startTime(replacement).plus(REPORT_DELAY).isBefore(endTime(task)));
     }
 
     /** Returns whether a task crashed. An exit code of 0 counts only if the task is meant to run forever. */

@@ -34,6 +34,26 @@ class TaskFailuresTest {
     }
 
     @Test
+    void the_old_task_of_a_host_that_returns_does_not_count_once_another_node_runs_its_replacement() {
+        ObjectNode reportedOnReturn = task(0, 5, "failed").put("NodeID", "bravo");
+
+        assertThat(failuresAt(6, reportedOnReturn, task(2, 2, "running").put("NodeID", "alpha")))
+                .isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(6, reportedOnReturn, task(2, 2, "pending")).count())
+                .isOne();
+    }
+
+    @Test
+    void a_crash_after_a_host_has_returned_is_the_first_failure() {
+        ObjectNode reportedOnReturn = task(0, 5, "failed").put("NodeID", "bravo");
+        ObjectNode crashed = task(2, 7, "failed").put("NodeID", "alpha");
+        ObjectNode running = task(7, 7, "running").put("NodeID", "bravo");
+
+        assertThat(failuresAt(8, reportedOnReturn, crashed, running))
+                .isEqualTo(new TaskFailures(1, "exit at 7", /* repeated= */ false));
+    }
+
+    @Test
     void a_service_recovers_after_a_quiet_period() {
         ObjectNode[] tasks = {task(0, 600, "failed"), task(600, 600, "running")};
         assertThat(failuresAt(605, tasks).count()).isOne();
