@@ -188,7 +188,7 @@ class SwarmLabTest {
                         context.run(service.createSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
-                .hasMessageContaining("skep-swarm-test-")
+                .hasMessageFindingMatch("bad\\.[12] on [abc]: rejected")
                 .hasMessageContaining("0 of 2 tasks are running");
     }
 
