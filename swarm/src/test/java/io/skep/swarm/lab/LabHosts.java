@@ -18,6 +18,9 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
     private static final String WAIT_FOR_BOOT =
             "timeout 60 sh -c 'until systemctl is-system-running --wait 2>/dev/null | grep -Eq \"running|degraded\"; do sleep 0.2; done'";
 
+    /** An engine tries to pull a task's image before it uses its own copy. */
+    private static final String HIDE_DOCKER_HUB = "echo 127.0.0.1 registry-1.docker.io >> /etc/hosts";
+
     private static final String ARCHIVE = "/root/busybox.tar";
 
     /** Builds a root file system that contains only the packaged busybox, so that no registry is needed. */
@@ -36,6 +39,7 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
             lab.hosts.firstEntry().getValue().shOrFail(BUILD_ARCHIVE);
             lab.hosts.firstEntry().getValue().container().copyFileFromContainer(ARCHIVE, archive.toString());
             for (DockerHost host : lab.hosts.values()) {
+                host.shOrFail(HIDE_DOCKER_HUB);
                 host.sh(WAIT_FOR_BOOT);
                 Await.that("the engine on " + host.name() + " runs")
                         .untilAsserted(() -> host.shOrFail("docker version"));
