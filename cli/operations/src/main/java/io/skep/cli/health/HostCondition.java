@@ -11,7 +11,8 @@ public enum HostCondition {
     UNREACHABLE("unreachable", Severity.ERROR, "reach", "the host is unreachable"),
     FOREIGN("foreign", Severity.ERROR, "reach", "the host is not the one that skep created"),
     ENGINE_UNREADABLE("engine unreadable", Severity.ERROR, "engine", "its engine could not be read"),
-    ENGINE_STOPPED("engine stopped", Severity.ERROR, "engine", "its engine is not running"),
+    /** An engine that is too slow to answer the status query looks the same as a stopped one. */
+    ENGINE_STOPPED("engine stopped", Severity.ERROR, "engine", "its engine is not running or does not respond"),
     LOCKED("locked", Severity.ERROR, "swarm", "the manager is locked"),
     /** Its engine cannot run the node, and there is no working swarm to rejoin. */
     FAILED("swarm error", Severity.ERROR, "swarm", "its engine cannot run the swarm"),

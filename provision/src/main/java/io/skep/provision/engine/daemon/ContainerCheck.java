@@ -20,6 +20,12 @@ public final class ContainerCheck {
     /** The exit status if the check could not run, which says nothing about the engine. */
     private static final int INCONCLUSIVE = 3;
 
+    /** How long the script gives each of its two steps. */
+    private static final Duration STEP_LIMIT = Duration.ofSeconds(60);
+
+    /** What the script prints last if {@code timeout} ended a step that had said nothing. */
+    private static final String TIMED_OUT = "timed out with exit status 124";
+
     private static final String SCRIPT = TimeLimits.scaleScript("""
             name=skep-container-check
             export DOCKER_CONTENT_TRUST=0
@@ -34,12 +40,12 @@ public final class ContainerCheck {
             trap 'exit 1' HUP INT TERM PIPE
             clean
             files=$(ldd /bin/sh 2> /dev/null | grep -o '/[^ ]*' | grep -v ':$' | sort -u)
-            said=$(tar -chf - /bin/sh $files 2> /dev/null | timeout 60 docker import - $name 2>&1) &&
-              said=$(timeout 60 docker run --name $name "$@" $name /bin/sh -c : 2>&1 < /dev/null) && exit 0
+            said=$(tar -chf - /bin/sh $files 2> /dev/null | timeout %1$d docker import - $name 2>&1) &&
+              said=$(timeout %1$d docker run --name $name "$@" $name /bin/sh -c : 2>&1 < /dev/null) && exit 0
             echo "${said:-the container failed or timed out with exit status $?}"
             case $said in *'authorization denied by plugin'*) exit 3 ;; esac
             exit 1
-            """);
+            """.formatted(STEP_LIMIT.toSeconds()));
 
     public static final Command COMMAND = command(List.of());
 
@@ -68,6 +74,12 @@ public final class ContainerCheck {
             host.context().progress("warning: cannot check that " + host.name() + " starts containers: " + reason);
             return Optional.empty();
         }
-        return output.isSuccess() ? Optional.empty() : Optional.of(reason);
+        if (output.isSuccess()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                reason.endsWith(TIMED_OUT)
+                        ? "the test container did not finish " + TimeLimits.within(STEP_LIMIT)
+                        : reason);
     }
 }

@@ -66,6 +66,18 @@ class ConfigureEngineTest {
     }
 
     @Test
+    void a_test_container_that_times_out_is_not_blamed_on_the_settings() {
+        engine.host.stub(ContainerCheck.COMMAND, 1, "the container failed or timed out with exit status 124\n");
+
+        assertThatThrownBy(() -> configure(LOGS))
+                .hasMessageContaining("the test container did not finish within 60 s")
+                .satisfies(failure -> assertThat(NextStep.of(failure))
+                        .asString()
+                        .contains("SKEP_TIMEOUT_FACTOR=3")
+                        .doesNotContain("Correct the engine's settings"));
+    }
+
+    @Test
     void a_start_that_its_script_gives_up_on_names_the_setting_and_is_rolled_back() {
         FakeHostContext context = newContext();
         engine.host.stub(EngineService.RESTART.line(), () -> {
