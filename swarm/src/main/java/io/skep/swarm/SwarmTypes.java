@@ -134,8 +134,8 @@ public final class SwarmTypes {
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
                 new DeclaredVolumeType(timers),
-                new ImageType(builderSetup),
-                new NodeImagesType(),
+                new ImageType(builderSetup, teardown),
+                new NodeImagesType(teardown),
                 new KeptImagesType(),
                 new ServiceType());
     }

@@ -35,6 +35,7 @@ import io.skep.swarm.build.context.FileNames;
 import io.skep.swarm.build.transfer.DockerBuild;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
@@ -65,10 +66,12 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     private record ArchiveSpec(Optional<String> file) {}
 
     private final BuilderSetup builderSetup;
+    private final SwarmTeardown teardown;
 
     /** Creates the type. */
-    public ImageType(BuilderSetup builderSetup) {
+    public ImageType(BuilderSetup builderSetup, SwarmTeardown teardown) {
         this.builderSetup = builderSetup;
+        this.teardown = teardown;
     }
 
     /** Returns the image that a service's spec names through an expression such as {@code image.app.name}. */
@@ -378,7 +381,17 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         // The build that a replacement supersedes stays for a rollback.
-        return delete.isDeposed() ? List.of() : List.of(new RemoveImage(delete.address(), delete.before()));
+        return delete.isDeposed() || goesWithMachines(context, ImageSpec.of(delete.before()))
+                ? List.of()
+                : List.of(new RemoveImage(delete.address(), delete.before()));
+    }
+
+    /** Returns whether the plan deletes every machine that may have the image. */
+    private boolean goesWithMachines(PlanContext context, ImageSpec image) {
+        return image.buildHost()
+                        .filter(host -> teardown.isDeleted(context, host))
+                        .isPresent()
+                && teardown.deletesAllNodes(context);
     }
 
     private List<Step> buildSteps(Address address, Entries spec, PlanContext context) {

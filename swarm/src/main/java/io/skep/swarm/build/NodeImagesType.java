@@ -33,6 +33,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.build.transfer.ImageSource;
+import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
@@ -73,6 +74,12 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                     "The architectures to which the services limit an image. Other nodes do not get it."));
 
     private static final SpecReader<NodeImages> READER = SpecReader.of(NodeImages.class, SCHEMA);
+
+    private final SwarmTeardown teardown;
+
+    public NodeImagesType(SwarmTeardown teardown) {
+        this.teardown = teardown;
+    }
 
     /**
      * The spec. Each map's keys are the addresses of images.
@@ -250,6 +257,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        // The images go with the machine. In a destroy, the tasks that use them run until then.
+        if (teardown.isDeleted(context, delete.address().host())) {
+            return List.of();
+        }
         // An engine that is down must not keep its host from being destroyed.
         return context.observed(delete.address()) instanceof Observed.Present
                 ? List.of(new RemoveNodeImages(delete.address()))

@@ -44,9 +44,13 @@ public record SwarmTeardown(Predicate<String> deletesMachines) {
                                         .clusterId()
                                         .isPresent()
                                 && Hooks.of(context).specs().isEmpty()
-                                && context.addresses(Kinds.NODE).stream()
-                                        .allMatch(node -> isDeleted(context, node.host()))))
+                                && deletesAllNodes(context)))
                 .abandons();
+    }
+
+    /** Returns whether the machine of every node is deleted by the plan, or is gone already. */
+    public boolean deletesAllNodes(PlanContext context) {
+        return context.addresses(Kinds.NODE).stream().allMatch(node -> isDeleted(context, node.host()));
     }
 
     /** Returns the hosts that stay, although an earlier run abandoned their swarm. */
@@ -60,7 +64,8 @@ public record SwarmTeardown(Predicate<String> deletesMachines) {
                 .toList();
     }
 
-    private boolean isDeleted(PlanContext context, Address host) {
+    /** Returns whether a host's machine is deleted by the plan, or is gone already. */
+    public boolean isDeleted(PlanContext context, Address host) {
         return context.change(host) instanceof Change.Delete delete
                 ? HostOutputs.of(delete.before())
                         .driver()

@@ -21,6 +21,7 @@ import io.skep.swarm.build.ImageType.PinnedContext;
 import io.skep.swarm.build.context.PreloadArchive;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.build.transfer.ImageSource;
+import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.image.ImageName;
@@ -260,7 +261,7 @@ class BuildAndCopyTest {
         context.setObserved(Address.of("host", "a"), new Observed.Present(Entries.NONE, Entries.NONE));
         a.onCommand("uname", () -> new CommandResult(255, "", "connection closed"));
 
-        PinnedSpec pinned = new ImageType(BuilderSetup.NONE)
+        PinnedSpec pinned = new ImageType(BuilderSetup.NONE, SwarmTeardown.NEVER)
                 .pin(
                         context,
                         new Resource(image, spec, new TreeSet<>(), "main.hcl:1:1"),

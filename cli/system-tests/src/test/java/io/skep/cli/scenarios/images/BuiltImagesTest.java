@@ -13,7 +13,6 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.archive.ImageArchive;
-import io.skep.swarm.fake.FakeImages;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests {@code image} blocks on the simulated fleet, whose nodes reject a task if they are missing its built image. */
@@ -370,10 +371,29 @@ class BuiltImagesTest {
         Files.delete(directory.resolve("app/Dockerfile"));
         assertThat(fleet.runExpecting(1, "plan"))
                 .contains("Cannot read the build context", "Dockerfile does not exist");
-        FakeImages onManager = fleet.world.engine("m").images();
-        fleet.runSuccessfully("destroy", "-auto-approve");
+        fleet.runSuccessfully("destroy", "-auto-approve", "-target=image.app");
 
-        assertThat(onManager.names()).isEmpty();
+        assertThat(fleet.world.names())
+                .hasSize(3)
+                .allSatisfy(host -> assertThat(images(fleet, host)).isEmpty());
+        fleet.runSuccessfully("destroy", "-auto-approve");
+        assertThat(fleet.world.names()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                  | true
+            build_host = host.m | false
+            """)
+    void a_destroy_leaves_the_images_to_the_machines_that_it_deletes(String builder, boolean cleansBuilder)
+            throws IOException {
+        Fleet fleet = new Fleet(directory, BLOCKS.replace(CONTEXT, CONTEXT + "\n" + builder));
+
+        String output = fleet.runSuccessfully("destroy", "-auto-approve");
+
+        assertThat(output).doesNotContain("Remove images from", "stays on");
+        assertThat(output.contains("Remove image app")).isEqualTo(cleansBuilder);
+        assertThat(fleet.world.names()).isEmpty();
     }
 
     @Test
