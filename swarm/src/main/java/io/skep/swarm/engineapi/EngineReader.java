@@ -130,7 +130,17 @@ public class EngineReader {
     }
 
     /** A container as the engine lists it. Each of its names starts with a slash. */
-    public record ListedContainer(String id, List<String> names, String image, JsonNode labels) {}
+    public record ListedContainer(String id, List<String> names, String image, JsonNode labels, JsonNode mounts) {
+        public boolean isTask() {
+            return labels.has("com.docker.swarm.task.id");
+        }
+
+        /** Returns whether it mounts a volume whose name the engine has generated. */
+        public boolean hasAnonymousVolume() {
+            return mounts.valueStream()
+                    .anyMatch(mount -> mount.path("Name").asString("").matches("[0-9a-f]{64}"));
+        }
+    }
 
     /** Lists the running containers, or with {@code all} the stopped ones too. */
     public List<ListedContainer> containers(boolean all) throws RemoteException, InterruptedException {
@@ -144,7 +154,8 @@ public class EngineReader {
                                 .map(JsonNode::asString)
                                 .toList(),
                         container.path("Image").asString(""),
-                        container.path("Labels")))
+                        container.path("Labels"),
+                        container.path("Mounts")))
                 .toList();
     }
 

@@ -90,15 +90,16 @@ public final class FakeContainers {
         crashOnStart = enabled;
     }
 
-    /** Handles a request whose path starts with {@code /containers} or {@code /images}. */
+    /** Returns the containers as {@code GET /containers/json} lists them. */
+    synchronized List<ObjectNode> summaries() {
+        return containers.values().stream().map(FakeContainers::toSummary).toList();
+    }
+
+    /** Handles any other request whose path starts with {@code /containers} or {@code /images}. */
     synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/", -1);
         if (parts[0].equals("images")) {
             return handleImageRequest(method, path, query);
-        } else if (parts[1].equals("json")) {
-            ArrayNode list = EngineJson.array();
-            containers.values().forEach(container -> list.add(toSummary(container)));
-            return FakeResponse.ok(list);
         } else if (parts[1].equals("create")) {
             return handleCreate(query.getOrDefault("name", ""), (ObjectNode) body);
         }

@@ -54,6 +54,7 @@ public final class FakeEngine implements Connection {
     private final FakeMember member;
     private final FakeImages images;
     private final FakeContainers containers;
+    private final FakeTaskContainers tasks = new FakeTaskContainers(this);
     private final FakeRoutes routes;
     private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
@@ -164,12 +165,12 @@ public final class FakeEngine implements Connection {
 
     /** Returns the IDs of the tasks that run on this engine. */
     public List<String> runningTasks() {
-        return Optional.ofNullable(swarm()).stream()
-                .flatMap(swarm -> swarm.objects("tasks").stream())
-                .map(SwarmTask::new)
-                .filter(task -> task.isRunning() && task.nodeId().equals(member.nodeId()))
-                .map(SwarmTask::id)
-                .toList();
+        return tasks.running().stream().map(SwarmTask::id).toList();
+    }
+
+    /** Returns the containers of those tasks. */
+    public FakeTaskContainers tasks() {
+        return tasks;
     }
 
     /** Makes the engine read its labels again, and report them to its swarm. */

@@ -108,6 +108,11 @@ final class FakeRoutes {
                 return FakeResponse.notFound("network " + id);
             }
         }
+        if (path.equals("/containers/json")) {
+            return FakeResponse.ok(EngineJson.array()
+                    .addAll(engine.containers().summaries())
+                    .addAll(engine.tasks().summaries()));
+        }
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
             String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);
             return engine.images()

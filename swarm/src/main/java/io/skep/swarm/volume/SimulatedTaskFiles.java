@@ -2,14 +2,19 @@ package io.skep.swarm.volume;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Scripts;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,6 +49,18 @@ public final class SimulatedTaskFiles {
                     .set("labels", mount.at("/VolumeOptions/Labels"));
         }
         return "=files " + EngineJson.write(answer) + "\n";
+    }
+
+    /** Returns the names of the anonymous volumes to which a task has written, by their paths. */
+    public static Map<String, String> volumesOf(String taskId, Function<String, Optional<byte[]>> files) {
+        Map<String, String> volumes = new TreeMap<>();
+        Stream<String> notes = files.apply(notesFile(taskId)).stream()
+                .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines());
+        for (String note : Scripts.answers(notes).getOrDefault("files", List.of())) {
+            JsonNode answer = EngineJson.parse(note);
+            volumes.put(answer.path("path").asString(), answer.path("volume").asString());
+        }
+        return volumes;
     }
 
     /** Returns the result of the script, or empty for any other command. */

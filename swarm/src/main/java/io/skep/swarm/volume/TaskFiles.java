@@ -11,6 +11,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.time.Duration;
@@ -47,8 +48,12 @@ public record TaskFiles(
                 .toList();
     }
 
-    /** Searches all tasks of a host with one command. */
+    /** Searches all tasks of a host with one command. That costs far more than a listing, and most hosts need none. */
     public static List<TaskFiles> read(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        if (HostEngines.reader(context, host).containers(/* all= */ false).stream()
+                .noneMatch(container -> container.isTask() && container.hasAnonymousVolume())) {
+            return List.of();
+        }
         CommandResult result = context.connectReadOnly(host).query(READ);
         if (result.exitCode() != 0) {
             throw new RemoteException(

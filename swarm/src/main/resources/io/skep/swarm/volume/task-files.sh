@@ -16,10 +16,8 @@ mounts='"mounts":[{{range $index, $_ := $task.HostConfig.Mounts}}{{if $index}},{
 format='{{$task := .}}{{$labels := .Config.Labels}}{{range .Mounts}}{{if eq (len .Name) 64}}'
 format="$format$place{ $owner,$stack,$volume,$mounts }{{println}}{{end}}{{end}}"
 
-# Most tasks have no such volume. The listing shows that, which saves the second call.
 describe() {
-    listing=$(docker ps --no-trunc --filter label=com.docker.swarm.task --format '{{.ID}} {{.Mounts}},') || return
-    tasks=$(printf '%s\n' "$listing" | sed -n 's/ .*[0-9a-f]\{64\},.*//p')
+    tasks=$(docker ps --quiet --filter label=com.docker.swarm.task) || return
     [ -z "$tasks" ] || docker container inspect --format "$format" $tasks
 }
 

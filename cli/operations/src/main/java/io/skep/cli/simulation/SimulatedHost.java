@@ -5,6 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
+import io.skep.swarm.volume.SimulatedTaskFiles;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class SimulatedHost {
         this.engine = engine;
         this.poweredOff = machine.isOff();
         engine.readsLabelsFrom(computer::engineLabels);
+        engine.tasks().readAnonymousVolumesFrom(task -> SimulatedTaskFiles.volumesOf(task, computer::readFile));
         updateHeartbeat();
     }
 

@@ -78,7 +78,7 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
      */
     private boolean runsStandaloneContainers(ApplyContext context) throws RemoteException, InterruptedException {
         return HostEngines.reader(context, address).containers(/* all= */ false).stream()
-                .filter(container -> !container.labels().has("com.docker.swarm.task.id"))
+                .filter(container -> !container.isTask())
                 .anyMatch(container -> container.names().stream().noneMatch(name -> name.startsWith("/skep-keeper-")));
     }
 

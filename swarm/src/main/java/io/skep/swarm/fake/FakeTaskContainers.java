@@ -1,0 +1,75 @@
+package io.skep.swarm.fake;
+
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.EngineJson;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The containers of one fake engine's tasks. They are derived from the swarm's tasks, so they can only be read. */
+public final class FakeTaskContainers {
+    private final FakeEngine engine;
+    private volatile Function<String, Map<String, String>> anonymousVolumes = _ -> Map.of();
+
+    FakeTaskContainers(FakeEngine engine) {
+        this.engine = engine;
+    }
+
+    /** Sets where the engine finds a task's anonymous volumes. For a task's ID, it gives their names by their paths. */
+    public void readAnonymousVolumesFrom(Function<String, Map<String, String>> source) {
+        anonymousVolumes = source;
+    }
+
+    List<SwarmTask> running() {
+        return objects("tasks").stream()
+                .map(SwarmTask::new)
+                .filter(task ->
+                        task.isRunning() && task.nodeId().equals(engine.member().nodeId()))
+                .toList();
+    }
+
+    /** Returns the running containers as {@code GET /containers/json} lists them. */
+    List<ObjectNode> summaries() {
+        List<SwarmTask> running = running();
+        if (running.isEmpty()) {
+            return List.of();
+        }
+        List<SwarmService> services =
+                objects("services").stream().map(SwarmService::new).toList();
+        return running.stream()
+                .flatMap(task -> services.stream()
+                        .filter(service -> service.id().equals(task.serviceId()))
+                        .map(service -> toSummary(task, service.name())))
+                .toList();
+    }
+
+    private ObjectNode toSummary(SwarmTask task, String service) {
+        ObjectNode summary = EngineJson.object()
+                .put("Id", task.containerId())
+                .put("State", "running")
+                .put("Image", task.template().image());
+        summary.putArray("Names").add("/" + service + "." + task.slot() + "." + task.id());
+        summary.putObject("Labels")
+                .put("com.docker.swarm.service.name", service)
+                .put("com.docker.swarm.task.id", task.id());
+        ArrayNode mounts = summary.putArray("Mounts");
+        anonymousVolumes
+                .apply(task.id())
+                .forEach((path, name) -> mounts.addObject()
+                        .put("Type", "volume")
+                        .put("Name", name)
+                        .put("Destination", path)
+                        .put("RW", true));
+        return summary;
+    }
+
+    private List<ObjectNode> objects(String kind) {
+        return Optional.ofNullable(engine.swarm())
+                .map(swarm -> swarm.objects(kind))
+                .orElse(List.of());
+    }
+}
