@@ -1,6 +1,5 @@
 package io.skep.swarm.build;
 
-import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
@@ -15,7 +14,6 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -35,12 +33,10 @@ import io.skep.swarm.build.context.FileNames;
 import io.skep.swarm.build.transfer.DockerBuild;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
-import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
-import io.skep.swarm.manager.ClusterStep;
-import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
@@ -410,41 +406,6 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("BuildImage", BuildImage.class, "RemoveImage", RemoveImage.class);
-    }
-
-    /** Removes every build of an image from its builder and from the nodes. */
-    record RemoveImage(Address address, Entries spec) implements ClusterStep {
-        @Override
-        public String title() {
-            return "Remove image " + address.dashedName();
-        }
-
-        @Override
-        public List<Effect> effects(PlanContext context) {
-            return List.of(new Effect.RemovesObject(address));
-        }
-
-        @Override
-        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-            ImageSpec image = ImageSpec.of(spec);
-            String repository = image.repository().orElseThrow();
-            for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
-                if (context.isSilent(node.host())) {
-                    context.progress("note: the image stays on " + node.label() + ", which does not answer");
-                } else if (!context.isBeingRemoved(node)) {
-                    new ImagePruner(context, HostEngines.api(context, node)).removeRepository(repository);
-                }
-            }
-            EngineLocation builder = image.builder();
-            if (builder.equals(EngineLocation.LOCAL)) {
-                ImagePruner.removeLocalCopies(context, repository);
-            } else if (builder.host()
-                    .filter(host -> context.observed(host.engine()) instanceof Observed.Present)
-                    .isPresent()) {
-                new ImagePruner(context, builder.api(context)).removeRepository(repository);
-            }
-            return Entries.NONE;
-        }
     }
 
     /**

@@ -14,6 +14,7 @@ import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.membership.LeaveSwarm;
 import java.util.List;
 import java.util.Optional;

@@ -37,6 +37,7 @@ import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.SwarmOutputs;
+import io.skep.swarm.manager.SwarmTeardown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.skep.swarm.cluster;
+package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
@@ -11,10 +11,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.manager.AbandonedSwarm;
-import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.NodeOutputs;
-import io.skep.swarm.manager.SwarmOutputs;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -54,7 +50,7 @@ public record SwarmTeardown(Predicate<String> deletesMachines) {
     }
 
     /** Returns the hosts that stay, although an earlier run abandoned their swarm. */
-    List<Address> survivors(PlanContext context) {
+    public List<Address> survivors(PlanContext context) {
         return AbandonedSwarm.of(context.storedOutputs(Cluster.ADDRESS)).stream()
                 .flatMap(swarm -> swarm.hosts().stream())
                 .filter(host -> context.isStored(host)
@@ -75,7 +71,7 @@ public record SwarmTeardown(Predicate<String> deletesMachines) {
     }
 
     /** Returns whether the swarm has a node that is not in the state, and that is not known to be down. */
-    static boolean hasOtherNodes(ReadContext context, EngineReader manager)
+    public static boolean hasOtherNodes(ReadContext context, EngineReader manager)
             throws RemoteException, InterruptedException {
         Set<String> stored = NodeOutputs.nodesById(context).keySet();
         return manager.nodes().stream().anyMatch(node -> !stored.contains(node.id()) && !node.isDown());
