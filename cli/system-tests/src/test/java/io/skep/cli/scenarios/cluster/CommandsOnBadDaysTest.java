@@ -241,7 +241,7 @@ class CommandsOnBadDaysTest extends FleetFixture {
         world.takeDown("v");
         world.takeDown("w");
 
-        assertThat(output(8, "swarm", "recover")).contains("tasks on the reachable managers: blog.");
+        assertThat(output(8, "swarm", "recover")).contains("tasks on the reachable managers: blog, web.");
     }
 
     private void apply(String topology) throws IOException {
