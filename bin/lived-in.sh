@@ -21,7 +21,7 @@ install_packages() {
   apt-get update -qq --error-on=any
   # systemd-resolved would take over /etc/resolv.conf before it has a name server.
   cp /etc/resolv.conf "$home/given-resolv.conf"
-  apt-get install -qq --yes --no-install-recommends ufw needrestart systemd-resolved netbase gpg gpg-agent >/dev/null
+  apt-get install -qq --yes --no-install-recommends ufw needrestart systemd-resolved netbase iputils-ping gpg gpg-agent >/dev/null
   [ ! -L /etc/resolv.conf ] || cp --remove-destination "$home/given-resolv.conf" /etc/resolv.conf
   systemctl -q disable systemd-resolved
 }

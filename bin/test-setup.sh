@@ -265,7 +265,7 @@ ready_promtool() {
 
 # What nearly every test on real hosts starts from: their images, and their name server.
 build_host_images() {
-    bin/lab-image.sh trixie >/dev/null
+    bin/lived-in-image.sh >/dev/null
     bin/lab-image.sh bookworm >/dev/null
     start_name_server
 }

@@ -52,14 +52,15 @@ final class HostImage {
      */
     String ensure(LabSettings settings, Site site) throws RemoteException, InterruptedException {
         String baseImage = name(settings.suite(), settings.kernel());
+        String parent = machine.baseImage().orElse(baseImage);
         List<Layer> layers = new ArrayList<>();
         Optional<String> substitute = machine.suiteImage()
                 .filter(_ -> settings.engineSuite().isPresent() && settings.kernel() == LabKernel.SHARED);
         if (substitute.isEmpty()) {
-            settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(baseImage, settings.suite(), suite)));
+            settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(parent, settings.suite(), suite)));
         }
         String image = layers.isEmpty()
-                ? substitute.orElse(baseImage)
+                ? substitute.orElse(parent)
                 : layers.getLast().image();
         if (settings.withEngine().orElse(false)) {
             layers.add(engineLayer(image, settings.suite()));

@@ -66,7 +66,7 @@ class LabSetupTest {
         return new LabDriver(
                         docker,
                         _ -> (_, _) -> {},
-                        new LocalMachine(root, List.of(programs), Optional.empty(), Optional.empty()))
+                        new LocalMachine(root, List.of(programs), Optional.empty(), Optional.empty(), Optional.empty()))
                 .localSetup(Values.textEntries(settings));
     }
 

@@ -125,7 +125,7 @@ public record Lab(String topology) {
                 host,
                 "sh",
                 "-c",
-                "sed 's/trixie/sid/g' /etc/apt/sources.list > /etc/apt/sources.list.d/sid.list"
+                "sed -n '/file:/!s/trixie/sid/gp' /etc/apt/sources.list > /etc/apt/sources.list.d/sid.list"
                         + " && echo 'Acquire::Check-Valid-Until \"false\";' > /etc/apt/apt.conf.d/99-valid"
                         + " && printf 'Package: *\\nPin: release a=unstable\\nPin-Priority: 100\\n\\n"
                         + "Package: docker.io docker-cli containerd runc\\nPin: release a=unstable\\n"

@@ -6,6 +6,7 @@ import io.skep.cli.acceptance.harness.LocalCommand.Result;
 import io.skep.cli.acceptance.harness.LocalCommand.RunningProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +18,12 @@ public record Skep(Path directory, Map<String, String> environment) {
 
     public Skep(Path directory) {
         this(directory, Map.of());
+    }
+
+    public Skep with(String variable, String value) {
+        Map<String, String> extended = new HashMap<>(environment);
+        extended.put(variable, value);
+        return new Skep(directory, extended);
     }
 
     /** Runs skep to completion. */

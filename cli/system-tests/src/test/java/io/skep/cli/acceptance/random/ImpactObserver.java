@@ -1,5 +1,6 @@
 package io.skep.cli.acceptance.random;
 
+import io.skep.cli.acceptance.harness.Announcement;
 import io.skep.cli.acceptance.harness.HostSnapshot;
 import io.skep.cli.acceptance.harness.HostSnapshot.Container;
 import java.util.ArrayList;
@@ -17,14 +18,16 @@ final class ImpactObserver {
     /** The effects after which a container does not run. */
     private static final Set<String> FINAL_EFFECTS = Set.of("stop", "auto_remove", "remove");
 
+    private final Announcement announced;
     private final JsonNode impact;
     private final List<String> named = new ArrayList<>();
     private final List<String> unnamed = new ArrayList<>();
     private final Set<String> untouched = new TreeSet<>();
 
     /** Judges the hosts of which there is a snapshot from before and from after the apply. */
-    ImpactObserver(JsonNode impact, Map<String, HostSnapshot> before, Map<String, HostSnapshot> after) {
-        this.impact = impact;
+    ImpactObserver(Announcement announced, Map<String, HostSnapshot> before, Map<String, HostSnapshot> after) {
+        this.announced = announced;
+        impact = announced.impact();
         listAnnounced();
         before.forEach((host, old) -> Optional.ofNullable(after.get(host)).ifPresent(now -> {
             compareHost(host, old, now);
@@ -39,7 +42,7 @@ final class ImpactObserver {
             boolean wasActive = !old.node().isEmpty() && !isDrained(old, before);
             if (wasActive && isDrained(now, after)) {
                 untouched.remove("host." + host);
-                note(drains(host, "availability"), host + ": the node is not active");
+                note(announced.drains("host." + host, "availability"), host + ": the node is not active");
             }
         }));
     }
@@ -81,7 +84,7 @@ final class ImpactObserver {
                     .anyMatch(other -> servicesWithVolumes(other).contains(service));
             if (runsElsewhere && !servicesWithVolumes(now).contains(service)) {
                 note(
-                        entries("left_behind", "service." + service).findAny().isPresent(),
+                        announced.entries("left_behind", "service." + service).findAny().isPresent(),
                         host + ": " + service + " left its volume behind");
             }
         }
@@ -105,22 +108,15 @@ final class ImpactObserver {
             note(false, host + ": the engine is down");
         } else if (!old.engine().isEmpty() && !old.engine().equals(now.engine())) {
             untouched.remove("host." + host);
-            note(namesRestart(host), host + ": the engine restarted");
+            note(announced.restartsEngine("host." + host), host + ": the engine restarted");
         }
         if (!old.node().isEmpty() && !old.node().equals(now.node())) {
             untouched.remove("host." + host);
             boolean dissolves = impact.path("losses")
                     .valueStream()
                     .anyMatch(loss -> loss.path("kind").asString("").equals("swarm"));
-            note(dissolves || drains(host, "remove") || drains(host, "replace"), host + ": the node left the swarm");
+            note(dissolves || announced.drains("host." + host, "remove") || announced.drains("host." + host, "replace"), host + ": the node left the swarm");
         }
-    }
-
-    /** The drain of a node that leaves does not announce a restart of its engine. */
-    private boolean namesRestart(String host) {
-        return drains(host, "restart")
-                || impact.path("restart_causes").has("host." + host)
-                || lists("undrained_restarts", "host." + host);
     }
 
     private void compareContainer(String host, Container old, Optional<Container> now) {
@@ -133,14 +129,14 @@ final class ImpactObserver {
             if (old.running()) {
                 untouched.remove("service." + old.service());
                 note(
-                        entries("services", "service." + old.service())
+                        announced.entries("services", "service." + old.service())
                                 .findAny()
                                 .isPresent(),
                         host + ": a task of " + old.service() + " stopped");
             }
             return;
         }
-        List<String> effects = entries("hosts", "host." + host)
+        List<String> effects = announced.entries("hosts", "host." + host)
                 .flatMap(entry -> entry.path("containers").valueStream())
                 .filter(entry -> entry.path("name").asString("").equals(old.name()))
                 .map(entry -> entry.path("effect").asString(""))
@@ -156,7 +152,7 @@ final class ImpactObserver {
                     subject + (now.isEmpty() ? " is gone" : " stays stopped"));
         } else {
             // A restart policy starts a container again when its host is started.
-            boolean wasPoweredOff = effects.contains("stop") && lists("powered_off", "host." + host);
+            boolean wasPoweredOff = effects.contains("stop") && announced.lists("powered_off", "host." + host);
             note(
                     old.running() && (effects.contains("restart") || wasPoweredOff),
                     subject + (old.running() ? " restarted" : " was started"));
@@ -182,7 +178,7 @@ final class ImpactObserver {
     private boolean isRestored(String volume, HostSnapshot now) {
         String[] nameAndChecksum = volume.split(" ", 2);
         String declared = nameAndChecksum[0].split("\\.old-", 2)[0];
-        boolean isReplaced = lists("replaced_data", "volume." + declared);
+        boolean isReplaced = announced.lists("replaced_data", "volume." + declared);
         return isReplaced
                 && (declared.equals(nameAndChecksum[0]) || now.volumes().contains(declared + " " + nameAndChecksum[1]));
     }
@@ -190,9 +186,9 @@ final class ImpactObserver {
     private boolean namesVolume(String host, String name) {
         return Stream.of("volumes", "losses")
                         .anyMatch(
-                                key -> entries(key, "volume." + name).findAny().isPresent())
+                                key -> announced.entries(key, "volume." + name).findAny().isPresent())
                 || Stream.concat(
-                                entries("hosts", "host." + host),
+                                announced.entries("hosts", "host." + host),
                                 impact.path("losses").valueStream())
                         .flatMap(entry -> entry.path("volumes").valueStream())
                         .anyMatch(volume -> volume.asString("").equals(name));
@@ -200,24 +196,6 @@ final class ImpactObserver {
 
     private static boolean isDrained(HostSnapshot host, Map<String, HostSnapshot> all) {
         return all.values().stream().anyMatch(manager -> manager.drained().contains(host.node()));
-    }
-
-    private boolean drains(String host, String purpose) {
-        return impact.path("drains")
-                .valueStream()
-                .flatMap(JsonNode::valueStream)
-                .anyMatch(drain -> drain.path("address").asString("").equals("node." + host)
-                        && drain.path("purpose").asString("").equals(purpose));
-    }
-
-    private boolean lists(String key, String address) {
-        return impact.path(key).valueStream().anyMatch(each -> each.asString("").equals(address));
-    }
-
-    private Stream<JsonNode> entries(String key, String address) {
-        return impact.path(key)
-                .valueStream()
-                .filter(entry -> entry.path("address").asString("").equals(address));
     }
 
     private void note(boolean isNamed, String effect) {

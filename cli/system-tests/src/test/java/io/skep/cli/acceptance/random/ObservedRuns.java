@@ -2,6 +2,8 @@ package io.skep.cli.acceptance.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.acceptance.harness.Announcement;
+import io.skep.cli.acceptance.harness.ServerObserver;
 import io.skep.cli.acceptance.harness.HostSnapshot;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
 import io.skep.cli.acceptance.harness.Skep;
@@ -16,9 +18,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
-/** Runs skep on {@link UsedServers}, and has an {@link ImpactObserver} judge each run. A run that is refused or fails ends the test. */
+/** Runs skep on {@link UsedServers}, and has an {@link ImpactObserver} and a {@link ServerObserver} judge each run. A run that is refused or fails ends the test. */
 final class ObservedRuns {
 
     private final UsedServers servers;
@@ -50,10 +51,8 @@ final class ObservedRuns {
     /** Saves a plan with these flags, and applies it. */
     void apply(String edit, String... flags) throws Exception {
         observe("apply: " + edit, () -> {
-            skep("plan -out=next.plan -no-color " + String.join(" ", flags));
-            JsonNode impact =
-                    JsonMapper.shared().readTree(skep("show -json next.plan")).required("impact");
-            return new Outcome(impact, skep("apply -json next.plan"));
+            String plan = skep("plan -out=next.plan -json " + String.join(" ", flags));
+            return new Outcome(Announcement.ofEvents(plan), skep("apply -json next.plan"));
         });
     }
 
@@ -68,18 +67,14 @@ final class ObservedRuns {
         observe(line, () -> {
             String output = skep(line + " -json");
             afterward.call();
-            JsonNode impact = messages(output, "impact")
-                    .map(message -> message.required("impact"))
-                    .findFirst()
-                    .orElse(MissingNode.getInstance());
-            return new Outcome(impact, output);
+            return new Outcome(Announcement.ofEvents(output), output);
         });
         if (!servers.configuration().equals(configuration)) {
             violated(line, "the configuration changed from " + configuration + " to " + servers.configuration());
         }
     }
 
-    private record Outcome(JsonNode impact, String output) {}
+    private record Outcome(Announcement announced, String output) {}
 
     private void observe(String title, Callable<Outcome> run) throws Exception {
         Instant start = Instant.now();
@@ -87,9 +82,10 @@ final class ObservedRuns {
         servers.startDisposableContainers();
         servers.awaitTasks();
         Map<String, HostSnapshot> before = servers.snapshots();
+        ServerObserver wholeServers = new ServerObserver(servers.hosts(), host -> "host." + host);
         Outcome outcome = run.call();
         servers.awaitTasks();
-        ImpactObserver observer = new ImpactObserver(outcome.impact(), before, servers.snapshots());
+        ImpactObserver observer = new ImpactObserver(outcome.announced(), before, servers.snapshots());
 
         named += observer.named().size();
         System.out.printf(
@@ -103,6 +99,7 @@ final class ObservedRuns {
         observer.named().forEach(effect -> System.out.println("  named     " + effect));
         observer.untouched().forEach(subject -> System.out.println("  untouched " + subject));
         observer.unnamed().forEach(effect -> report(unnamed, "UNNAMED  ", title, effect));
+        wholeServers.unnamedChanges(outcome.announced()).forEach(change -> report(unnamed, "UNNAMED  ", title, change));
         if (observer.unnamed().isEmpty()) {
             checkReadBack(title, outcome.output(), observer);
         }

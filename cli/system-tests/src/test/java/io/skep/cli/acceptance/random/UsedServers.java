@@ -3,6 +3,7 @@ package io.skep.cli.acceptance.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.harness.HostSnapshot;
+import io.skep.cli.acceptance.harness.LivedInHosts;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
 import io.skep.cli.acceptance.harness.RandomLab;
 import io.skep.cli.acceptance.harness.Skep;
@@ -18,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Servers that were in use before skep came, and what their owner does. They are the lab hosts of another topology, so the one under
+ * {@link LivedInHosts} with hostnames of their own, and what their owner does. They are the lab hosts of another topology, so the one under
  * test reaches them with the generic driver and never deletes one.
  */
 record UsedServers(RandomLab lab, Path directory) {
@@ -27,27 +28,9 @@ record UsedServers(RandomLab lab, Path directory) {
     static final List<String> NAMES = List.of(MANAGER, "bravo", "charlie");
     static final String IMAGE = "nap:1";
 
-    /** Topologies override the log options, and leave the other value alone. */
+    /** As {@code bin/lived-in.sh} writes them. Topologies override the log options, and leave the other value alone. */
     static final JsonNode OWN_SETTINGS = JsonMapper.shared().readTree("""
             {"max-concurrent-downloads": 2, "log-opts": {"max-size": "7m"}}""");
-
-    private static final String PAST = """
-            systemctl is-system-running --wait > /dev/null || :
-            # Docker resets the hostname and /etc/hosts of a container at each boot.
-            echo "hostname srv-$(hostname); echo 127.0.0.1 srv-$(hostname) registry-1.docker.io >> /etc/hosts" > /etc/past.sh
-            printf '%%s\\n' '[Unit]' 'Before=docker.service' '[Service]' 'Type=oneshot' 'RemainAfterExit=yes' \\
-              'ExecStart=/bin/sh /etc/past.sh' '[Install]' 'WantedBy=multi-user.target' > /etc/systemd/system/past.service
-            systemctl enable --now past
-            mkdir -p /etc/docker
-            echo '%2$s' > /etc/docker/daemon.json
-            systemctl restart docker
-            tar -chf - /bin/sleep $(ldd /bin/sleep | grep -o '/[^ ]*') 2> /dev/null | docker import -c 'CMD ["/bin/sleep", "1d"]' - %1$s
-            docker tag %1$s heirloom:1
-            echo entries > "$(docker volume inspect -f '{{.Mountpoint}}' "$(docker volume create books)")/past"
-            docker run -d --stop-timeout 1 --name ledger -v books:/books %1$s
-            docker run -d --stop-timeout 1 --name proxy --restart unless-stopped %1$s
-            docker run -d --stop-timeout 1 --name cron --restart always %1$s
-            docker run --name finished %1$s /bin/sleep 0""".formatted(IMAGE, OWN_SETTINGS);
 
     void create() throws IOException, InterruptedException {
         String hosts = NAMES.stream()
@@ -55,10 +38,12 @@ record UsedServers(RandomLab lab, Path directory) {
                 .collect(Collectors.joining());
         Files.createDirectories(directory);
         Files.writeString(directory.resolve("main.hcl"), "skep { name = \"" + lab.name() + "\" }\n" + hosts);
-        new Skep(directory).succeed("apply", "-auto-approve");
-        for (String host : NAMES) {
-            run(host, PAST);
-        }
+        new Skep(directory, LivedInHosts.environment()).succeed("apply", "-auto-approve");
+        hosts().moveIn(host -> "srv-" + host);
+    }
+
+    LivedInHosts hosts() {
+        return new LivedInHosts(lab.lab(), NAMES);
     }
 
     /** Returns the driver block with which another topology reaches a server. */

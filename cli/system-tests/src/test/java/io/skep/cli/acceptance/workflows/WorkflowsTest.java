@@ -2,6 +2,10 @@ package io.skep.cli.acceptance.workflows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.acceptance.harness.Announcement;
+import io.skep.cli.acceptance.harness.LivedInHosts;
+import io.skep.cli.acceptance.harness.ServerObserver;
+import org.junit.jupiter.api.AfterEach;
 import io.skep.cli.acceptance.harness.BackgroundPoller;
 import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.Lab;
@@ -32,8 +36,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes one swarm of three managers and two workers through the main workflows: an apply that is killed, an upgrade under load from
- * Debian trixie's engine to sid's, drift, a saved plan, and destroy. Each test continues from the state that the previous one left.
+ * Takes one swarm of three managers and two workers through the main workflows: an apply that is killed, a firewall, an upgrade under
+ * load from Debian trixie's engine to sid's, drift, a saved plan, and destroy. Each test continues from the state that the previous
+ * one left. The hosts are lived in, and a {@link ServerObserver} looks at them after each command.
  *
  * <p>It runs alone, because the other nodes consider a CPU-starved engine to be down.
  */
@@ -78,6 +83,7 @@ class WorkflowsTest {
                 data_root = each.key == "m1" ? "/opt/docker" : null
               }
               swarm { role = each.value  labels = { zone = "a" } }
+              # firewall
             }
 
             swarm {
@@ -115,9 +121,18 @@ class WorkflowsTest {
             }
             """.formatted(Lab.CONTAINERD_STORE);
 
+    private static final String FIREWALL = """
+            dynamic "firewall" {
+              for_each = each.key == "w1" ? ["8080"] : []
+              content {
+                allow { ports = [firewall.value] }
+              }
+            }""";
+
     private final SecretScanner secrets = new SecretScanner(List.of(CANARY, "SWMTKN-1-"));
     private final List<String> outputs = new ArrayList<>();
     private final List<String> commandLines = new ArrayList<>();
+    private final List<String> unnamedChanges = new ArrayList<>();
 
     @TempDir
     private static Path root;
@@ -126,14 +141,17 @@ class WorkflowsTest {
     private Skep skep;
     private Lab lab;
     private SwarmProbes probes;
+    private ServerObserver observer;
     private String newVersion = "";
 
     @BeforeAll
     void killAnApplyWhileNodesJoinAndApplyAgain() throws Exception {
         example = Example.fromText(TOPOLOGY, "workflows", root);
-        skep = example.skep(Map.of("SKEP_VAR_canary", CANARY));
+        skep = example.skep(LivedInHosts.environment()).with("SKEP_VAR_canary", CANARY);
         lab = example.lab();
         lab.docker("rm", "-fv", UNMANAGED_CONTAINER);
+        createLivedInHosts();
+        Announcement announced = plan();
         Result killed = watched(() -> {
             RunningProcess apply = skep.start("apply", "-auto-approve");
             try {
@@ -144,8 +162,27 @@ class WorkflowsTest {
             return apply.await();
         });
         assertThat(killed.text()).doesNotContain("Apply complete");
-        succeed("apply", "-auto-approve");
+        // What the killed apply began goes on without it, so the two are judged as one.
+        succeed(announced, "apply", "-auto-approve");
         probes = new SwarmProbes(lab, HOSTS, MANAGERS);
+    }
+
+    private void createLivedInHosts() throws InterruptedException {
+        outputs.add(skep.succeed("apply", "-auto-approve", "-target=host.n"));
+        // The owners' engines have the image store of the topology, because a change of store would hide their containers.
+        for (String host : HOSTS.subList(1, HOSTS.size())) {
+            lab.exec(host, "sh", "-c", "echo '{\"features\": {\"containerd-snapshotter\": true}}' > /etc/docker/daemon.json");
+        }
+        LivedInHosts hosts = new LivedInHosts(lab, HOSTS);
+        hosts.moveIn();
+        observer = new ServerObserver(hosts, "host.n[\"%s\"]"::formatted);
+    }
+
+    @AfterEach
+    void the_servers_work_as_before() {
+        List<String> changes = List.copyOf(unnamedChanges);
+        unnamedChanges.clear();
+        assertThat(changes).as("changes to the servers that no plan named").isEmpty();
     }
 
     @AfterAll
@@ -193,7 +230,7 @@ class WorkflowsTest {
         List<String> versions = lab.objectVersions("m1");
         long startSeconds = System.currentTimeMillis() / 1000;
 
-        Result plan = run("plan", "-detailed-exitcode");
+        Result plan = run(Announcement.NOTHING, "plan", "-detailed-exitcode");
 
         assertThat(plan.exitCode()).as(plan.text()).isZero();
         assertThat(plan.text()).contains("No changes");
@@ -210,6 +247,17 @@ class WorkflowsTest {
 
     @Test
     @Order(3)
+    void installs_a_firewall_beside_the_engine() throws Exception {
+        assertThat(lab.exec("w1", "sh", "-c", "command -v nft || true")).isEmpty();
+        example.edit("# firewall", FIREWALL);
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(lab.exec("w1", "nft", "list", "tables")).anyMatch(table -> table.contains("skep"));
+    }
+
+    @Test
+    @Order(4)
     @Tag("slow")
     @Tag("upgrades")
     void rolls_back_a_failed_canary_and_leaves_the_other_hosts_unchanged() throws Exception {
@@ -224,6 +272,7 @@ class WorkflowsTest {
                         + " && printf '[Service]\\nExecStartPre=/usr/local/sbin/only-26\\n'"
                         + " > /etc/systemd/system/docker.service.d/99-breaks.conf");
 
+        Announcement announced = plan();
         Result result;
         List<Throwable> failures;
         try (BackgroundPoller<SortedMap<String, String>> quorum =
@@ -233,6 +282,7 @@ class WorkflowsTest {
             failures = quorum.failures();
             client.assertAllRequestsSucceeded();
         }
+        observe(announced, "the failed upgrade");
 
         assertThat(result.exitCode()).as(result.text()).isNotZero();
         assertThat(result.text())
@@ -244,9 +294,10 @@ class WorkflowsTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void upgrades_all_hosts_without_failing_a_client_request() throws Exception {
         askForNewerEngine();
+        Announcement announced = plan();
         String leader = leader();
         try (BackgroundPoller<SortedMap<String, String>> nodes =
                         BackgroundPoller.every(Duration.ofSeconds(1), probes::nodesAssertingQuorum);
@@ -271,21 +322,25 @@ class WorkflowsTest {
                     .endsWith(leader);
             assertThat(output).contains("Drain w2 before its engine restarts");
         }
+        observe(announced, "the upgrade");
 
         assertThat(versions().values()).allMatch(version -> version.startsWith(newVersion));
         awaitAllNodesReady();
         lab.awaitReplicas("m1", "web", REPLICAS + "/" + REPLICAS);
         lab.awaitReplicas("m1", "everywhere", "5/5");
+        for (String host : HOSTS.subList(1, HOSTS.size())) {
+            assertThat(lab.exec(host, "docker", "ps", "--format", "{{.Names}}")).contains("ledger", "proxy", "cron");
+        }
         assertPlanIsEmpty();
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void reports_and_reverts_manual_changes() throws Exception {
         lab.exec("m1", "docker", "service", "scale", "--detach", "pinned=3");
         lab.exec("m1", "docker", "node", "update", "--label-add", "zone=b", "m1");
 
-        Result plan = run("plan", "-detailed-exitcode");
+        Result plan = run(Announcement.NOTHING, "plan", "-detailed-exitcode");
 
         assertThat(plan.exitCode()).as(plan.text()).isEqualTo(2);
         assertThat(plan.text())
@@ -305,7 +360,7 @@ class WorkflowsTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void applies_a_saved_plan_without_its_topology_and_rejects_a_stale_one() throws Exception {
         example.edit("replicas = 1 # pinned", "replicas = 2");
         succeed("plan", "-out=scale.plan");
@@ -317,7 +372,7 @@ class WorkflowsTest {
         succeed("apply", "scale.plan");
         lab.awaitReplicas("m1", "pinned", "2/2");
 
-        Result staleApply = run("apply", "late.plan");
+        Result staleApply = run(Announcement.NOTHING, "apply", "late.plan");
         assertThat(staleApply.exitCode()).as(staleApply.text()).isEqualTo(5);
         assertThat(staleApply.text()).containsIgnoringCase("stale");
         Files.writeString(example.directory().resolve("main.hcl"), text);
@@ -325,7 +380,7 @@ class WorkflowsTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void no_secret_is_in_a_file_an_output_or_a_command_line() throws Exception {
         assertThat(lab.exec("m1", "sh", "-c", "docker service inspect pinned | grep -c " + CANARY))
                 .as("the canary is in the service's environment")
@@ -350,7 +405,7 @@ class WorkflowsTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void destroy_removes_all_managed_resources_and_nothing_else() throws Exception {
         String image = lab.docker(
                         "inspect", "--format", "{{.Config.Image}}", lab.hosts().getFirst())
@@ -359,8 +414,9 @@ class WorkflowsTest {
         Set<String> volumes = lab.volumes();
         assertThat(volumes).isNotEmpty();
 
-        succeed("destroy", "-auto-approve");
+        Result destroy = watched(() -> skep.run("destroy", "-auto-approve"));
 
+        assertThat(destroy.exitCode()).as(destroy.text()).isZero();
         assertThat(lab.hosts()).isEmpty();
         assertThat(lab.networks()).isEmpty();
         assertThat(lab.allVolumes()).doesNotContainAnyElementsOf(volumes);
@@ -371,7 +427,7 @@ class WorkflowsTest {
                     .noneMatch(
                             file -> file.contains("ed25519") || file.contains("known_hosts") || file.endsWith(".tar"));
         }
-        assertThat(succeed("state", "list").strip()).isEmpty();
+        assertThat(skep.succeed("state", "list").strip()).isEmpty();
     }
 
     private void askForNewerEngine() throws InterruptedException {
@@ -414,14 +470,30 @@ class WorkflowsTest {
         succeed("plan", "-detailed-exitcode");
     }
 
-    private String succeed(String... args) throws Exception {
-        Result result = run(args);
-        assertThat(result.exitCode()).as(result.text()).isZero();
-        return result.text();
+    /** Returns what the next apply may do. The next look at the servers covers this plan too. */
+    private Announcement plan() throws Exception {
+        Result plan = watched(() -> skep.run("plan", "-json"));
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
+        return Announcement.ofEvents(plan.text());
     }
 
-    private Result run(String... args) throws Exception {
-        return watched(() -> skep.run(args));
+    private void succeed(String... args) throws Exception {
+        succeed(Announcement.NOTHING, args);
+    }
+
+    private void succeed(Announcement announced, String... args) throws Exception {
+        Result result = run(announced, args);
+        assertThat(result.exitCode()).as(result.text()).isZero();
+    }
+
+    private Result run(Announcement announced, String... args) throws Exception {
+        Result result = watched(() -> skep.run(args));
+        observe(announced, String.join(" ", args));
+        return result;
+    }
+
+    private void observe(Announcement announced, String title) throws InterruptedException {
+        observer.unnamedChanges(announced).forEach(change -> unnamedChanges.add(title + ": " + change));
     }
 
     /** Keeps a command's output, and the command lines with a secret that any process has meanwhile. */
