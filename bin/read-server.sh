@@ -14,16 +14,28 @@ probe() {
   if output=$("${@:2}" 2>&1); then echo "works|$1"; else echo "fails|$1|${output//$'\n'/ }"; fi
 }
 
-# probe_network PLACE [COMMAND...]: the command runs its arguments in that place.
-probe_network() {
+look_up=(getent ahostsv4 db.corp.test.)
+reach=(ping -nq -c 1 -W 3)
+
+probe_host() {
   local range machine
-  probe "name resolution $1" "${@:2}" getent ahostsv4 db.corp.test.
+  probe 'name resolution on the host' "${look_up[@]}"
   while read -r range machine; do
-    probe "the way to $range $1" "${@:2}" ping -nq -c 1 -W 3 "$machine"
+    probe "the way to $range on the host" "${reach[@]}" "$machine"
   done <$home/machines
 }
 
-# The image may have no programs, so the host's run with the container's network and resolv.conf.
+# probe_container NAME PID RESOLV_CONF: its image may have no programs, so the host's run with its network and resolv.conf.
+probe_container() {
+  local range machine
+  # shellcheck disable=SC2016 # expanded by the inner shell
+  probe "name resolution in $1" nsenter --target "$2" --net unshare --mount \
+    sh -c 'mount --bind "$0" /etc/resolv.conf && exec "$@"' "$3" "${look_up[@]}"
+  # An overlay network can hide the first range from its containers alone.
+  read -r range machine <$home/machines
+  probe "the way to $range in $1" nsenter --target "$2" --net "${reach[@]}" "$machine"
+}
+
 probe_containers() {
   local name pid resolv_conf results
   # A request to a stopped engine would start it through its socket.
@@ -31,8 +43,7 @@ probe_containers() {
   while read -r name pid resolv_conf; do
     # A container without a gateway is meant to reach nothing.
     grep -qsP '^\S+\t00000000\t' "/proc/$pid/net/route" || continue
-    # shellcheck disable=SC2016 # expanded by the inner shell
-    results=$(probe_network "in ${name#/}" nsenter --target "$pid" --net unshare --mount sh -c 'mount --bind "$0" /etc/resolv.conf && exec "$@"' "$resolv_conf")
+    results=$(probe_container "${name#/}" "$pid" "$resolv_conf")
     # The swarm may have ended the task meanwhile.
     [ ! -e "/proc/$pid/net/route" ] || echo "$results"
   done < <(docker ps -q | xargs -r docker inspect -f '{{.Name}} {{.State.Pid}} {{.ResolvConfPath}}' 2>/dev/null)
@@ -69,7 +80,7 @@ main() {
       print "unit|" unit["Id"] "|" unit["ActiveState"] "|" unit["SubState"] "|" unit["InvocationID"]
     }'
   ip -4 route show | sed 's/ linkdown//; s/ *$//; s/^/route|/'
-  probe_network 'on the host'
+  probe_host
   probe_containers
   probe 'an SSH login' log_in
   probe "ufw's limit on SSH" is_limited
