@@ -79,5 +79,11 @@ stop_background() {
 trap 'stop_background; destroy_hosts; rm -rf "$work"' EXIT
 
 quietly "$skep" version # builds skep if needed
+quietly "$home/bin/lab-setup.sh"
+# shellcheck source=bin/test-setup.sh
+. "$home/bin/test-setup.sh"
+quietly start_name_server
+SKEP_LAB_DNS=$("$home/bin/name-server.sh" --address)
+export SKEP_LAB_DNS
 image=${WEB_TAR:-$work/web.tar}
 [ -f "$image" ] || quietly sh "$home/examples/images/make-image.sh" "$image" web:1 busybox-static

@@ -49,8 +49,8 @@ echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/skep-disk
 
 echo 'LABEL=system / ext4 defaults 0 0' > /etc/fstab
 echo '127.0.0.1 localhost' > /etc/hosts
-# The name server of the NAT network that the drivers give a machine.
-echo 'nameserver 198.51.100.3' > /etc/resolv.conf
+# The test hosts' name server (name-server.sh), which a guest reaches through NAT.
+echo 'nameserver 198.18.53.1' > /etc/resolv.conf
 cat > /etc/cloud/cloud.cfg.d/90-skep.cfg <<'CLOUD'
 datasource_list: [NoCloud, None]
 manage_etc_hosts: true

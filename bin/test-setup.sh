@@ -42,6 +42,9 @@ prepare_lab() {
     ready_neovim
     command -v curl >/dev/null 2>&1 || install_packages "curl, which fetches the quickstart's page," curl
     export DOCKER_HOST=${DOCKER_HOST:-${local_engine:?}}
+    # build_host_images starts that server.
+    SKEP_LAB_DNS=$(bin/name-server.sh --address)
+    export SKEP_LAB_DNS
     export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_CHECKS_DISABLE=true
     # Inside a container, Testcontainers would pull an image to find the way to the engine.
     case $DOCKER_HOST in unix:*) export TESTCONTAINERS_HOST_OVERRIDE=${TESTCONTAINERS_HOST_OVERRIDE:-localhost} ;; esac
@@ -260,10 +263,22 @@ ready_promtool() {
         stop "cannot download the package $package. Run apt-get update, then run the command again."
 }
 
-# What nearly every test on real hosts starts from.
+# What nearly every test on real hosts starts from: their images, and their name server.
 build_host_images() {
     bin/lab-image.sh trixie >/dev/null
     bin/lab-image.sh bookworm >/dev/null
+    start_name_server
+}
+
+# Test hosts can look up the package mirrors, and the proxy through which apt reaches them.
+start_name_server() {
+    local names
+    mapfile -t names < <({
+        apt-config dump --format '%v%n' Acquire::http::Proxy | url_hosts
+        package_mirrors | tr , '\n'
+    } | sed 's/:[0-9]*$//' | grep '[a-z]')
+    # Where this machine has no Debian sources, the images use Debian's own mirror.
+    "${home:?}/bin/name-server.sh" "${names[@]}" deb.debian.org
 }
 
 # prepare_area AREA: what only the tests of that area need.
@@ -324,7 +339,12 @@ package_mirrors() {
     {
         cat /etc/apt/sources.list /etc/apt/sources.list.d/* 2>/dev/null | grep -i debian || :
         echo "${SKEP_CONDA_FORGE:-https://conda.anaconda.org} https://registry.npmjs.org"
-    } | grep -oE 'https?://[^/ ]+' | sed -E 's,.*[/@],,' | sort -u | paste -sd , -
+    } | url_hosts | sort -u | paste -sd , -
+}
+
+# Prints the host and port of each URL on standard input.
+url_hosts() {
+    { grep -oE 'https?://[^/ ]+' || :; } | sed -E 's,.*[/@],,'
 }
 
 # Prints the totals of all Surefire reports. Fails when no test ran.

@@ -21,6 +21,7 @@ final class LabCommands {
     static final String KERNEL_VARIABLE = "SKEP_KERNEL";
     static final String MEMORY_VARIABLE = "SKEP_MEMORY";
     static final String DISK_VARIABLE = "SKEP_DISK";
+    static final String OWN_KERNEL_NAME_SERVERS = "etc/skep-machine-resolv.conf";
 
     private static final String LABELS_FORMAT = "{{.ID}}\t{{.Label \"" + Ownership.TOPOLOGY_LABEL + "\"}}\t{{.Label \""
             + Ownership.LINEAGE_LABEL + "\"}}\t{{.Label \"" + Ownership.ADDRESS_LABEL + "\"}}\t";
@@ -112,6 +113,7 @@ final class LabCommands {
         spec.settings.engineSuite().ifPresent(suite -> extraLabels.put(ENGINE_SUITE_LABEL, suite));
         args.addAll(labelFlags(spec.tag, extraLabels));
         args.addAll(List.of("--network", spec.network, "--restart", "unless-stopped"));
+        args.addAll(nameServerFlags(spec));
         args.addAll(
                 switch (spec.settings.kernel()) {
                     case SHARED -> systemdFlags();
@@ -159,7 +161,18 @@ final class LabCommands {
             String image,
             String hostKey,
             List<String> capabilities,
+            Optional<String> nameServer,
             boolean publishSsh) {}
+
+    /** A host with its own kernel cannot reach the engine's embedded DNS, and finds its name servers in a file. */
+    private static List<String> nameServerFlags(ContainerSpec spec) {
+        if (spec.nameServer.isPresent()) {
+            return List.of("--dns", spec.nameServer.get());
+        }
+        return spec.settings.kernel() == LabKernel.OWN
+                ? List.of("--volume", "/etc/resolv.conf:/" + OWN_KERNEL_NAME_SERVERS + ":ro")
+                : List.of();
+    }
 
     /**
      * Returns the storage flags of a host that shares this machine's kernel. Docker Engine cannot keep its data on a
@@ -176,16 +189,11 @@ final class LabCommands {
         return args;
     }
 
-    /**
-     * Returns the storage flags of a host with its own kernel, whose disks are files in a volume. Also mounts this
-     * machine's resolv.conf, because the host can reach only those name servers.
-     */
+    /** Returns the storage flags of a host with its own kernel, whose disks are files in a volume. */
     private static List<String> ownKernelStorageFlags(LabSettings settings) {
         List<String> args = new ArrayList<>(List.of(
                 "--volume",
                 "/var/lib/skep-disks",
-                "--volume",
-                "/etc/resolv.conf:/etc/skep-machine-resolv.conf:ro",
                 "--env",
                 KERNEL_VARIABLE + "=" + settings.kernel().keyword()));
         settings.memory().ifPresent(bytes -> args.addAll(List.of("--env", MEMORY_VARIABLE + "=" + bytes)));

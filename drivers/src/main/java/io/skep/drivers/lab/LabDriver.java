@@ -302,8 +302,9 @@ public final class LabDriver implements Driver, PowerControl {
                     image,
                     hostKey.publicLine(),
                     granted,
+                    machine.nameServer(),
                     !engine.isLocal())));
-            docker.runChecked(LabCommands.extractTar(containerId, keysArchive(hostKey, publicKey)));
+            docker.runChecked(LabCommands.extractTar(containerId, firstFiles(hostKey, publicKey, settings)));
             return containerId;
         });
         docker.runChecked(LabCommands.start(id));
@@ -316,9 +317,15 @@ public final class LabDriver implements Driver, PowerControl {
                 id, addAuthorizedKey(new TarArchive(), publicKey).toBytes()));
     }
 
-    private static byte[] keysArchive(SshKey hostKey, String publicKey) {
+    /** Returns the files that a host gets before its first start. */
+    private byte[] firstFiles(SshKey hostKey, String publicKey, LabSettings settings) {
+        TarArchive files = new TarArchive();
+        if (settings.kernel() == LabKernel.OWN && machine.nameServer().isPresent()) {
+            String resolvConf = "nameserver " + machine.nameServer().get() + "\n";
+            files.addFile(LabCommands.OWN_KERNEL_NAME_SERVERS, 0644, resolvConf.getBytes(StandardCharsets.US_ASCII));
+        }
         String line = hostKey.publicLine() + "\n";
-        return addAuthorizedKey(new TarArchive(), publicKey)
+        return addAuthorizedKey(files, publicKey)
                 .addFile("etc/ssh/ssh_host_ed25519_key", 0600, hostKey.privateFile())
                 .addFile("etc/ssh/ssh_host_ed25519_key.pub", 0644, line.getBytes(StandardCharsets.US_ASCII))
                 .toBytes();

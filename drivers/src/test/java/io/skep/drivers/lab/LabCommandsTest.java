@@ -27,6 +27,10 @@ class LabCommandsTest {
                     + "{{.Label \"io.skep.address\"}}\t";
 
     private static String create(Entries settings, boolean publishSsh) {
+        return create(settings, Optional.empty(), publishSsh);
+    }
+
+    private static String create(Entries settings, Optional<String> nameServer, boolean publishSsh) {
         return LabCommands.create(new LabCommands.ContainerSpec(
                         TAG,
                         LabSettings.of(settings),
@@ -35,6 +39,7 @@ class LabCommandsTest {
                         "skep-host:bookworm-0123456789ab",
                         "ssh-ed25519 AAAA charlie",
                         List.of("CHOWN", "SYS_ADMIN"),
+                        nameServer,
                         publishSsh))
                 .toString();
     }
@@ -92,12 +97,24 @@ class LabCommandsTest {
                         "cpus", new Numeric(new BigDecimal("0.5")))),
                 false);
         assertThat(create)
-                .contains(" --network n1 --restart unless-stopped --stop-signal SIGTERM --stop-timeout 60"
+                .contains(" --network n1 --restart unless-stopped"
+                        + " --volume /etc/resolv.conf:/etc/skep-machine-resolv.conf:ro"
+                        + " --stop-signal SIGTERM --stop-timeout 60"
                         + " --tmpfs /run:exec --tmpfs /run/lock --tmpfs /tmp:exec")
                 .endsWith(" --cap-add CHOWN --cap-add SYS_ADMIN --volume /var/lib/skep-disks"
-                        + " --volume /etc/resolv.conf:/etc/skep-machine-resolv.conf:ro"
                         + " --env SKEP_KERNEL=own --env SKEP_MEMORY=536870912 --env SKEP_DISK=2147483648"
                         + " --cpus 0.5 skep-host:bookworm-0123456789ab");
+    }
+
+    @Test
+    void a_given_name_server_replaces_those_of_this_machine() {
+        Entries ownKernel = Entries.of(Map.of("system", Values.text("debian:trixie"), "kernel", Values.text("own")));
+
+        for (Entries settings : List.of(Entries.NONE, ownKernel)) {
+            assertThat(create(settings, Optional.of("198.18.53.1"), false))
+                    .contains(" --dns 198.18.53.1 ")
+                    .doesNotContain("resolv.conf");
+        }
     }
 
     @Test

@@ -63,7 +63,10 @@ class LabSetupTest {
 
     private List<LocalSetup> requiredSetup(DockerCli docker, boolean root, Map<String, String> settings)
             throws InterruptedException {
-        return new LabDriver(docker, _ -> (_, _) -> {}, new LocalMachine(root, List.of(programs), Optional.empty()))
+        return new LabDriver(
+                        docker,
+                        _ -> (_, _) -> {},
+                        new LocalMachine(root, List.of(programs), Optional.empty(), Optional.empty()))
                 .localSetup(Values.textEntries(settings));
     }
 

@@ -81,6 +81,7 @@ public final class HostContainer extends GenericContainer<HostContainer> {
                 .withStopSignal("SIGRTMIN+3")
                 .withVolumes(volumes)
                 .withHostConfig(new UnmaskedHostConfig()
+                        .withDns(TestNameServer.address())
                         .withCapAdd(capabilities())
                         .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"))
                         .withDeviceCgroupRules(List.of("a *:* rwm"))

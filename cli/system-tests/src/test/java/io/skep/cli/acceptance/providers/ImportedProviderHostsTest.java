@@ -7,6 +7,7 @@ import io.skep.cli.acceptance.harness.Lab;
 import io.skep.cli.acceptance.harness.LocalCommand;
 import io.skep.cli.acceptance.harness.Skep;
 import io.skep.plans.local.LinuxCapabilities;
+import io.skep.plans.testing.TestNameServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,6 +70,7 @@ class ImportedProviderHostsTest {
               command       = ["sh", "-c", "ssh-keygen -A && umount /proc/sys && exec skep-host-init"]
               cpu_shares    = 1024
               network_mode  = docker_network.hosts.name
+              dns           = ["NAME_SERVER"]
               cgroupns_mode = "private"
               security_opts = ["seccomp=unconfined", "apparmor=unconfined"]
               tmpfs         = { "/run" = "exec", "/run/lock" = "", "/tmp" = "exec", "/sys/fs/cgroup" = "rw,exec,mode=755" }
@@ -104,7 +106,8 @@ class ImportedProviderHostsTest {
         String capabilities = LinuxCapabilities.boundingSet().stream()
                 .map(name -> "CAP_" + name)
                 .collect(Collectors.joining(","));
-        example = Example.fromText(VMS.replace("CAPABILITIES", capabilities), NAME, root);
+        example = Example.fromText(
+                VMS.replace("CAPABILITIES", capabilities).replace("NAME_SERVER", TestNameServer.address()), NAME, root);
         for (String key : List.of("old_key", "new_key")) {
             assertThat(new LocalCommand(example.directory(), "ssh-keygen", "-q", "-ted25519", "-N", "", "-f", key)
                             .run()

@@ -9,6 +9,7 @@ import io.skep.cli.acceptance.harness.LocalCommand;
 import io.skep.cli.acceptance.harness.Skep;
 import io.skep.plans.local.LinuxCapabilities;
 import io.skep.plans.testing.Await;
+import io.skep.plans.testing.TestNameServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,6 +83,7 @@ class ProviderHostsTest {
               cpu_shares    = 1024
               restart       = "no"
               network_mode  = docker_network.hosts.name
+              dns           = ["NAME_SERVER"]
               cgroupns_mode = "private"
               security_opts = ["seccomp=unconfined", "apparmor=unconfined"]
               tmpfs         = { "/run" = "exec", "/run/lock" = "", "/tmp" = "exec", "/sys/fs/cgroup" = "rw,exec,mode=755" }
@@ -175,7 +177,10 @@ class ProviderHostsTest {
         String capabilities = LinuxCapabilities.boundingSet().stream()
                 .map(name -> "CAP_" + name)
                 .collect(Collectors.joining(","));
-        example = Example.fromText(TOPOLOGY.replace("CAPABILITIES", capabilities), NAME, root);
+        example = Example.fromText(
+                TOPOLOGY.replace("CAPABILITIES", capabilities).replace("NAME_SERVER", TestNameServer.address()),
+                NAME,
+                root);
         skep = example.skep(Map.of(
                 "SKEP_PLUGIN_DIR",
                 HOME.resolve("target/providers/plugins").toString(),

@@ -8,6 +8,7 @@ import io.skep.cli.acceptance.harness.SecretScanner;
 import io.skep.cli.acceptance.harness.Tasks;
 import io.skep.cli.acceptance.harness.TerraformDirectory;
 import io.skep.plans.testing.Await;
+import io.skep.plans.testing.TestNameServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,10 @@ class TerraformExampleTest {
         for (String file : List.of("main.tf", "dns.tf", "variables.tf", "modules", "image")) {
             directory.run("cp", "-r", EXAMPLE.resolve(file).toString(), ".");
         }
+        directory.edit(
+                "modules/nodes/main.tf",
+                "\n  cgroupns_mode",
+                "\n  dns           = [\"" + TestNameServer.address() + "\"]$0");
         String base = directory
                 .run(HOME + "/bin/lab-image.sh", "trixie")
                 .lines()
