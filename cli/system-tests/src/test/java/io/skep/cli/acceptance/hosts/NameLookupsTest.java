@@ -20,17 +20,6 @@ class NameLookupsTest {
 
     private static final String NAME = "name-lookups";
 
-    private static final String TOPOLOGY = """
-            skep { name = "%s" }
-
-            host "a" {
-              driver "lab" {
-                system = "debian:trixie"
-                kernel = "%s"
-              }
-            }
-            """;
-
     /** The bridge is that of an engine on the host, and would hide a name server in Docker's first range. */
     private static final String LOOK_UP_MIRROR = """
             ip link add docker0 type bridge && ip address add 172.17.0.1/16 dev docker0 && ip link set docker0 up &&
@@ -70,7 +59,17 @@ class NameLookupsTest {
     }
 
     private Example create(String kernel) throws Exception {
-        Example example = Example.fromText(TOPOLOGY.formatted(NAME, kernel), NAME, root);
+        String topology = """
+                skep { name = "%s" }
+
+                host "a" {
+                  driver "lab" {
+                    system = "debian:trixie"
+                    kernel = "%s"
+                  }
+                }
+                """.formatted(NAME, kernel);
+        Example example = Example.fromText(topology, NAME, root);
         example.skep().succeed("apply", "-auto-approve");
         return example;
     }
