@@ -14,6 +14,15 @@ public final class PackageScript {
      */
     public static final String AWAIT_CLOUD_INIT = Scripts.load(PackageScript.class, "cloud-init.sh");
 
+    /**
+     * The shell line that sets the environment of every package run. No tool asks a question, and needrestart restarts
+     * nothing, whatever the host has configured: it would restart every service that has an outdated library, which no
+     * plan names. Its hook for apt obeys {@code NEEDRESTART_SUSPEND}, and its hooks for the other package managers obey
+     * {@code NEEDRESTART_MODE}.
+     */
+    public static final String ENVIRONMENT =
+            "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 NEEDRESTART_MODE=l ZYPP_LOCK_TIMEOUT=600\n";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(40);
 
     /**
@@ -33,9 +42,9 @@ public final class PackageScript {
 
     private PackageScript() {}
 
-    /** Returns a command that runs an installation script with a 40-minute timeout. */
+    /** Returns a command that runs an installation script in {@link #ENVIRONMENT}, with a 40-minute timeout. */
     public static Command of(String script) {
-        return Command.mutating("sh", "-c", script).withTimeout(TIMEOUT);
+        return Command.mutating("sh", "-c", ENVIRONMENT + script).withTimeout(TIMEOUT);
     }
 
     /** Returns script lines that wait for cloud-init to finish, or an empty string if the host has no cloud-init. */

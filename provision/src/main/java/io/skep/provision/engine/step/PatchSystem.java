@@ -37,7 +37,7 @@ public record PatchSystem(
     @Override
     public String title() {
         String reboot = switch (RebootNeed.ofPatches(EngineSpec.of(spec))) {
-            case NONE -> "";
+            case NONE -> ", which may restart their services";
             case POSSIBLE -> ", and reboot it if they need that";
             case CERTAIN -> ", and reboot it";
         };
@@ -101,13 +101,19 @@ public record PatchSystem(
         Forwarding.keep(host);
         downtime.begin();
         upgrade(host);
-        boolean rebootRequired = desired.reboot().get() == EngineSpec.Reboot.ALWAYS
-                || host.connection().query(SystemPatches.REBOOT_REQUIRED).isSuccess();
-        if (rebootRequired && desired.reboot().get() == EngineSpec.Reboot.NEVER) {
+        if (desired.reboot().get() == EngineSpec.Reboot.ALWAYS) {
+            return true;
+        }
+        CommandResult need = host.connection().query(SystemPatches.REBOOT_REQUIRED);
+        List<String> outdated = need.stdout().lines().toList();
+        if (!outdated.isEmpty()) {
+            host.context().progress("note: these services run replaced code: " + String.join(", ", outdated));
+        }
+        if (need.isSuccess() && desired.reboot().get() == EngineSpec.Reboot.NEVER) {
             host.context().progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
             return false;
         }
-        return rebootRequired;
+        return need.isSuccess();
     }
 
     static void recordLevel(EngineHost host, EngineSpec desired) throws RemoteException, InterruptedException {

@@ -19,8 +19,14 @@ public final class SystemPatches {
     /** A marker file on a memory file system, which disappears when the host reboots. */
     static final String REBOOT_MARKER = "/run/skep-rebooting";
 
-    /** Succeeds if a package requests a reboot or a kernel was installed after the last boot. */
+    /**
+     * Succeeds if a package requests a reboot, a kernel was installed after the last boot, or needrestart finds services
+     * that run replaced code, which it then prints. skep's package runs keep needrestart from restarting those.
+     */
     public static final Command REBOOT_REQUIRED = Command.readOnly("sh", "-c", """
+            if command -v needrestart > /dev/null; then
+              needrestart -b -l 2> /dev/null | sed -n 's/^NEEDRESTART-SVC: //p' | grep . && exit 0
+            fi
             if [ -e /run/reboot-required ] || [ -e /run/reboot-needed ]; then exit 0; fi
             started=$(sed -n 's/^btime //p' /proc/stat)
             for kernel in /boot/vmlinu*; do

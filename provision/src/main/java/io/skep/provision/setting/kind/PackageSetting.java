@@ -86,8 +86,10 @@ public record PackageSetting(
     }
 
     static String functions() {
-        return SettingScript.load(PackageSetting.class, "packages.sh") + "define_apt() {\n" + AptScript.PREAMBLE
-                + "}\nawait_cloud_init() {\n" + PackageScript.AWAIT_CLOUD_INIT + "}\n";
+        return SettingScript.load(PackageSetting.class, "packages.sh")
+                + "set_package_environment() {\n" + PackageScript.ENVIRONMENT + "}\n"
+                + "define_apt() {\n" + AptScript.PREAMBLE + "}\n"
+                + "await_cloud_init() {\n" + PackageScript.AWAIT_CLOUD_INIT + "}\n";
     }
 
     static void checkNames(SettingProblems problems, List<String> names) {

@@ -120,9 +120,8 @@ prepare_tool() {
     [ -z "${prepared-}" ] || return 0
     prepared=yes
     await_cloud_init
+    set_package_environment
     if [ "$tool" = apt-get ]; then define_apt; fi
-    # A restart of other services is not in the plan.
-    export NEEDRESTART_MODE=l ZYPP_LOCK_TIMEOUT=600
 }
 
 # Statuses 100 to 103 and 106 only inform.

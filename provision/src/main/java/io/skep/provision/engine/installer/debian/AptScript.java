@@ -10,9 +10,8 @@ import io.skep.provision.engine.installer.PackageScript;
  */
 public final class AptScript {
 
-    /** Defines the function {@code apt}. */
+    /** Defines the function {@code apt}, for use in {@link PackageScript#ENVIRONMENT}. */
     public static final String PREAMBLE = """
-            export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a
             end=$(($(date +%s) + 600))
             said=$(mktemp)
             trap 'rm -f "$said" "$said.status"' EXIT

@@ -66,7 +66,7 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     @Override
     public Command install(Optional<String> exact, String listing) {
         return PackageScript.of("""
-                export DEBIAN_FRONTEND=noninteractive VERSION=%1$s
+                export VERSION=%1$s
                 echo begun > %3$s
                 sh %2$s || exit 1
                 echo done > %3$s

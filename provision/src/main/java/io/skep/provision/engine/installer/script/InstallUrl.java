@@ -27,7 +27,7 @@ public record InstallUrl(String url) {
                 flock 9
                 if [ ! -e "$packed" ] && command -v docker > /dev/null; then exit 0; fi
                 %s
-                DEBIAN_FRONTEND=noninteractive sh "$packed" 9>&- && rm "$packed"
+                sh "$packed" 9>&- && rm "$packed"
                 """.formatted(InstallerFile.downloadScript(url)));
     }
 }

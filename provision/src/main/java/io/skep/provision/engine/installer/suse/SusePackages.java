@@ -38,7 +38,6 @@ public final class SusePackages
      * as success.
      */
     private static final String ZYPPER_FUNCTION = """
-            export ZYPP_LOCK_TIMEOUT=600
             zypp() {
               zypper --non-interactive "$@"
               status=$?
@@ -132,7 +131,7 @@ public final class SusePackages
 
     @Override
     public Command releaseHold() {
-        return Command.mutating("sh", "-c", ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + "\n");
+        return PackageScript.of(ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + "\n");
     }
 
     private static List<String> packageVersions(String listing) {

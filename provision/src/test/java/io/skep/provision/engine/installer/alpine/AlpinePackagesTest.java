@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.alpine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,8 @@ class AlpinePackagesTest {
     @Test
     void always_pins_an_exact_version() {
         assertThat(packages.install(Optional.of("28.3.3-r1"), POLICY).line())
-                .isEqualTo(
-                        "sh -c 'apk --wait 600 add docker=28.3.3-r1 docker-engine=28.3.3-r1 docker-cli=28.3.3-r1\n'");
+                .isEqualTo("sh -c '" + PackageScript.ENVIRONMENT
+                        + "apk --wait 600 add docker=28.3.3-r1 docker-engine=28.3.3-r1 docker-cli=28.3.3-r1\n'");
         assertThat(packages.install(Optional.empty(), POLICY).line()).contains("add docker=28.3.3-r4 ");
         assertThat(packages.releaseHold().line())
                 .isEqualTo("sed -i -E 's/^(docker|docker-engine|docker-cli)=.*/\\1/' /etc/apk/world");

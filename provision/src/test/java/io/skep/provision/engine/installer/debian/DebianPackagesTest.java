@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.debian;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class DebianPackagesTest {
 
         assertThat(line)
                 .contains(
-                        "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a",
+                        PackageScript.ENVIRONMENT,
                         "-o APT::Install-Recommends=false",
                         "apt-mark unhold docker.io docker-cli containerd runc",
                         "apt install --no-install-recommends --allow-downgrades docker.io=20.10.24+dfsg1-1+b3 iptables ca-certificates $apparmor $away",

@@ -6,6 +6,7 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ class RpmPackagesTest {
     @Test
     void installs_the_exact_version_and_locks_the_installed_packages() {
         assertThat(rocky.install(Optional.of("28.5.2-1.el9"), DNF4).line())
-                .startsWith("sh -c '" + """
+                .startsWith("sh -c '" + PackageScript.ENVIRONMENT + """
                         tool=$(command -v dnf || command -v yum) || exit 1
                         "$tool" -q -y versionlock delete docker-ce docker-ce-cli containerd.io containerd runc > /dev/null 2>&1
                         "$tool" -y install docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9 && { rpm -q docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9 > /dev/null || "$tool" -y downgrade docker-ce-28.5.2-1.el9 docker-ce-cli-28.5.2-1.el9; }

@@ -42,7 +42,7 @@ class SusePackagesTest {
     @Test
     void the_exact_version_is_installed_and_locked() {
         assertThat(packages.install(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT).line())
-                .contains("export ZYPP_LOCK_TIMEOUT=600", "zypper --non-interactive \"$@\"", """
+                .contains("ZYPP_LOCK_TIMEOUT=600", "zypper --non-interactive \"$@\"", """
                         zypp --quiet removelock docker containerd runc > /dev/null
                         zypp install --no-recommends --oldpackage docker=28.3.3_ce-1.1
                         installed=$?
