@@ -34,7 +34,7 @@ class PackageRunsTest {
 
     /** Parts of scripts, which another file runs in the environment. */
     private static final Set<String> FRAGMENTS = Set.of(
-            "engine/installer/debian/AptRepository.java",
+            "engine/installer/debian/docker-repository.sh",
             "engine/installer/debian/rootless-extras.sh",
             "engine/installer/rpm/RpmRepository.java",
             "engine/installer/rpm/rootless-extras.sh",

@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests installing an engine from a replica of Docker's repository on a second host. The repository is rejected while
- * anything is wrong with it. Then the engine is migrated to it and upgraded.
+ * anything is wrong with it. Then the engine is migrated to it and upgraded. The host's owner lists the repository too,
+ * with a key file of their own.
  */
 @Tag("slow")
 @Tag("engines")
@@ -44,9 +46,11 @@ class RealRepositoryTest {
 
     private static final Address ENGINE = Address.of("engine", "real");
     private static final String LIST_LEFTOVERS =
-            "ls -d /etc/apt/sources.list.d/skep-docker.sources /etc/apt/keyrings/skep-docker.gpg"
+            "ls -d /etc/apt/sources.list.d/skep-docker.sources /etc/apt/keyrings/skep-docker.gpg /etc/apt/skep-*"
                     + " /etc/docker/daemon.json /var/lib/skep/engine-before 2> /dev/null || true;"
                     + " dpkg-query -W -f '${Package} ${db:Status-Status}\\n' docker-ce docker-ce-cli containerd.io 2> /dev/null || true";
+
+    private static final String OWNERS_FILE = "/etc/apt/sources.list.d/docker.list";
 
     @TempDir
     static Path directory;
@@ -62,6 +66,8 @@ class RealRepositoryTest {
         repository = LabHost.start("repository", directory);
         fingerprint = repository.exec(readScript("docker-repository.sh"));
         host = LabHost.start("engine", directory);
+        host.exec("mkdir -p /etc/apt/keyrings; /usr/lib/apt/apt-helper -o APT::Sandbox::User=root download-file " + url()
+                + "/gpg /etc/apt/keyrings/docker.asc; echo '" + ownersEntry() + "' >> /etc/apt/sources.list; apt-get -qq update");
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
@@ -147,12 +153,18 @@ class RealRepositoryTest {
         assertThat(host.exec("dpkg-query -W -f '${db:Status-Status}' docker.io"))
                 .isNotEqualTo("installed");
         assertThat(refresh(spec).values()).isEqualTo(spec);
+        assertThat(host.exec("apt-get -qq update --error-on=any 2>&1; cat /etc/apt/sources.list"))
+                .endsWith(ownersEntry())
+                .doesNotContain("W: ");
     }
 
     @Test
     @Order(6)
     void upgrades_within_a_range_and_downgrades_again() throws Exception {
+        disableOwnersEntryAsEarlierReleasesDid();
+
         install(spec("~> 26.0", fingerprint));
+        assertOwnersEntryWorks();
         assertThat(host.exec("docker version -f '{{.Server.Version}}'")).startsWith("26.1.");
 
         install(spec("20.10", fingerprint));
@@ -163,8 +175,11 @@ class RealRepositoryTest {
     @Test
     @Order(7)
     void switches_back_to_distribution_packages_when_configured() throws Exception {
+        disableOwnersEntryAsEarlierReleasesDid();
+
         install(Entries.of(Map.of("version", Values.text("20.10"), "source", Values.text("distribution"))));
 
+        assertOwnersEntryWorks();
         assertThat(host.exec("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
         assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
@@ -179,6 +194,61 @@ class RealRepositoryTest {
         assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
 
+    @Test
+    @Order(9)
+    void names_a_missing_docker_command_instead_of_taking_the_engine_for_dead() throws Exception {
+        host.exec("mv /usr/bin/docker /srv/docker");
+
+        Observed observed = new EngineType()
+                .read(context, new RefreshTarget(ENGINE, Optional.of(Entries.NONE), Optional.empty(), Entries.NONE));
+
+        host.exec("mv /srv/docker /usr/bin/docker");
+        assertThat(observed).isInstanceOf(Observed.Unreachable.class).asString().contains("docker-cli");
+    }
+
+    @Test
+    @Order(10)
+    void uninstalling_gives_back_only_what_skep_disabled_and_names_the_owners_data_root() throws Exception {
+        host.exec("echo '{\"data-root\": \"/var/lib/docker/owner\"}' > /etc/docker/daemon.json; systemctl restart docker");
+        disableOwnersEntryAsEarlierReleasesDid();
+        host.exec("sleep 2; echo '" + ownersEntry()
+                + "' > /etc/apt/sources.list.d/later.list.disabled");
+
+        context.nextStep();
+        new UnconfigureEngine(ENGINE, Entries.NONE).run(context);
+        new UninstallEngine(ENGINE, Entries.NONE).run(context);
+
+        assertOwnersEntryWorks();
+        assertThat(host.exec("find /etc/apt -name 'skep-docker*' -o -name '*.disabled'"))
+                .isEqualTo("/etc/apt/sources.list.d/later.list.disabled");
+        assertThat(context.progressLines().getLast()).endsWith("remain in /var/lib/docker/owner");
+    }
+
+    /** Up to 0.6, skep's entry had the repository's URL, and the owner's file was renamed. */
+    private static void disableOwnersEntryAsEarlierReleasesDid() {
+        host.exec("""
+                set -e
+                sed -i '/docker.asc/d' /etc/apt/sources.list
+                rm -f %1$s /etc/apt/skep-docker-url-*
+                echo '%2$s' > %1$s.disabled
+                sed '1,/^$/d; /^=/,$d' /etc/apt/keyrings/docker.asc | base64 -d > /etc/apt/keyrings/skep-docker.gpg
+                printf 'Types: deb\\nURIs: %3$s\\nSuites: bookworm\\nComponents: stable\\nSigned-By: /etc/apt/keyrings/skep-docker.gpg\\n' \\
+                  > /etc/apt/sources.list.d/skep-docker.sources
+                """.formatted(OWNERS_FILE, ownersEntry(), url()));
+    }
+
+    private static void assertOwnersEntryWorks() {
+        assertThat(host.exec("apt-cache policy 2>&1 > /dev/null; cat " + OWNERS_FILE)).isEqualTo(ownersEntry());
+    }
+
+    private static String ownersEntry() {
+        return "deb [signed-by=/etc/apt/keyrings/docker.asc] " + url() + " bookworm stable";
+    }
+
+    private static String url() {
+        return "http://" + repository.address() + "/docker";
+    }
+
     private static Entries spec(String version, String expectedFingerprint) {
         return Specs.of(Entries.of(Map.of(
                 "source",
@@ -187,7 +257,7 @@ class RealRepositoryTest {
                 Values.text(version),
                 "repository",
                 Values.textEntries(Map.of(
-                        "url", "http://" + repository.address() + "/docker", "fingerprint", expectedFingerprint)))));
+                        "url", url(), "fingerprint", expectedFingerprint)))));
     }
 
     private static Observed.Present refresh(Entries spec) throws Exception {

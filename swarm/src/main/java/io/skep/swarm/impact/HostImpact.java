@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <p>A plan stores this among its forecasts, so that it can be shown without reading the host again.
  *
  * @param read false if the host's engine was not read, so that anything on it may be affected
- * @param volumes the local volumes that are lost with the machine or the engine, and that skep does not own
+ * @param volumes the local volumes that are lost with the machine, and that skep does not own
  * @param otherSwarm present if the engine is a node that this topology does not manage
  */
 public record HostImpact(
@@ -46,13 +46,13 @@ public record HostImpact(
     public enum ContainerFate {
         /** It stops with the engine, and skep starts it again. */
         RESTART,
-        /** It stops with a machine that is powered off. */
+        /** It stops with a machine that is powered off, or with an engine that is uninstalled. */
         STOP,
         /** It loses its overlay networks when the host leaves the swarm. */
         DISCONNECT,
         /** The engine removes it when it stops. */
         AUTO_REMOVE,
-        /** Its machine is deleted, or its engine is uninstalled. */
+        /** Its machine is deleted. */
         REMOVE;
 
         public String key() {
@@ -103,9 +103,9 @@ public record HostImpact(
         return new HostImpact(host, true, List.of(), List.of(), Optional.empty());
     }
 
-    /** Returns whether the plan takes a host's engine away for good, and with it all that the engine holds. */
-    static boolean losesEngine(Address host, PlanEffects effects) {
-        return effects.has(host, Effect.DeletesMachine.class) || effects.has(host, Effect.StopsEngine.class);
+    /** Returns whether the plan destroys all that a host's engine holds. An uninstallation leaves that on the disk. */
+    static boolean losesContents(Address host, PlanEffects effects) {
+        return effects.has(host, Effect.DeletesMachine.class);
     }
 
     /** Works out the impact on a host's contents. {@code liveRestore} is whether containers outlast a restart of the engine. */
@@ -120,13 +120,13 @@ public record HostImpact(
 
     private static Optional<ContainerFate> fate(
             OwnersContainer container, Address host, PlanEffects effects, boolean liveRestore) {
-        if (losesEngine(host, effects)) {
+        if (losesContents(host, effects)) {
             return Optional.of(ContainerFate.REMOVE);
         } else if (!container.running()) {
             return Optional.empty();
         }
-        boolean poweredOff = effects.has(host, Effect.StopsMachine.class);
-        boolean stops = poweredOff
+        boolean staysDown = effects.has(host, Effect.StopsMachine.class) || effects.has(host, Effect.StopsEngine.class);
+        boolean stops = staysDown
                 || effects.has(host, Effect.RestartsMachine.class)
                 || (effects.has(host, Effect.RestartsEngine.class) && !liveRestore);
         if (stops && container.autoRemove()) {
@@ -137,7 +137,7 @@ public record HostImpact(
         if (!stops) {
             return Optional.empty();
         }
-        return Optional.of(poweredOff ? ContainerFate.STOP : ContainerFate.RESTART);
+        return Optional.of(staysDown ? ContainerFate.STOP : ContainerFate.RESTART);
     }
 
     /** Returns the names of the containers whose fate passes a test. */

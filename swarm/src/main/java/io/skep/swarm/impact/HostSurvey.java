@@ -53,17 +53,17 @@ final class HostSurvey {
 
     private HostImpact read(Address host) throws InterruptedException {
         Observed engine = context.observed(host.engine());
-        boolean losesEngine = HostImpact.losesEngine(host, effects);
+        boolean losesContents = HostImpact.losesContents(host, effects);
         if (engine instanceof Observed.Absent
                 || context.observed(host) instanceof Observed.Absent
-                || (context.observed(host).isStopped() && !losesEngine)) {
+                || (context.observed(host).isStopped() && !losesContents)) {
             return HostImpact.untouched(host);
         } else if (engine instanceof Observed.Unreachable) {
             // The refresh has waited for this host already.
             return HostImpact.unread(host);
         }
         try {
-            HostContents contents = HostContents.read(context, host, HostEngines.reader(context, host), losesEngine);
+            HostContents contents = HostContents.read(context, host, HostEngines.reader(context, host), losesContents);
             boolean containersSurviveRestart = contents.liveRestore() && !mayEndLiveRestore(host.engine());
             return HostImpact.of(host, contents, effects, containersSurviveRestart);
         } catch (RemoteException e) {

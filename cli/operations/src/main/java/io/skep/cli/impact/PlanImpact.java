@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param undrainedRestarts the hosts whose engine stops although no step drains it
  * @param reboots the machines that reboot, with or without a drain
  * @param poweredOff the machines that are powered off, and stay so
+ * @param uninstalled the hosts that stay, but whose running engine is uninstalled
  * @param restartCauses why an engine restarts, by its host's address, if a change of the engine is the cause
  * @param hosts the hosts on which the plan may affect things that skep does not manage, such as standalone containers
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
@@ -45,6 +46,7 @@ public record PlanImpact(
         List<Address> undrainedRestarts,
         List<HostReboot> reboots,
         List<Address> poweredOff,
+        List<Address> uninstalled,
         Map<String, String> restartCauses,
         List<HostImpact> hosts,
         SwarmImpact swarm,
@@ -85,6 +87,7 @@ public record PlanImpact(
                 undrained,
                 HostReboot.of(index),
                 List.copyOf(effects.subjects(Effect.StopsMachine.class)),
+                List.copyOf(effects.subjects(Effect.StopsEngine.class)),
                 RestartCauses.fromStored(plan.metadata().forecasts()),
                 hosts,
                 swarm,

@@ -57,6 +57,7 @@ public record EngineStatus(
               echo "installed $(dockerd --version)"
             fi
             [ ! -e %s ] || echo pending
+            command -v docker > /dev/null || ! pidof dockerd > /dev/null || echo without-cli
             dpkg-query -W -f '${db:Status-Status}\n' docker.io docker-ce containerd containerd.io runc 2> /dev/null |
               grep -qE '^(unpacked|half-|triggers-)' && echo unfinished
             if [ -n "$server" ]; then
@@ -136,7 +137,15 @@ public record EngineStatus(
                             + output.stderr().strip(),
                     /* retryable= */ false);
         }
-        return parse(output.stdout());
+        EngineStatus status = parse(output.stdout());
+        // Without the command, a running engine would pass for a dead one, which a plan restarts without a drain.
+        if (!status.installIncomplete() && output.stdout().lines().anyMatch("without-cli"::equals)) {
+            throw new RemoteException(
+                    "Docker Engine is running, but the docker command, through which skep reads it, is missing."
+                            + " Install the package docker-cli on the host, or docker-ce-cli beside Docker's own packages",
+                    /* retryable= */ false);
+        }
+        return status;
     }
 
     public static EngineStatus parse(String output) {

@@ -17,6 +17,12 @@ import java.util.Set;
  */
 public interface EngineInstaller {
 
+    /**
+     * The exit status of {@link #prepare} if the source failed its verification. What the host's other sources offer
+     * must then not be installed in its place.
+     */
+    int SOURCE_REFUSED = 77;
+
     /** Returns whether this installer supports the host. */
     boolean supports(HostFacts facts);
 

@@ -239,7 +239,7 @@ public final class SimulatedEngine {
                     .put("Version", origin.equals(EngineSource.DOCKER.keyword()) ? "v2.2.0" : "1.7.24");
             ObjectNode info = JsonValues.empty()
                     .put("driver", daemon.path("storage-driver").asString("overlay2"))
-                    .put("root", daemon.path("data-root").asString("/var/lib/docker"))
+                    .put("root", daemon.path("data-root").asString(defaultDataRoot()))
                     .put("containers", 0)
                     .put("swarm", swarmState.get());
             info.putArray("status");
@@ -250,6 +250,11 @@ public final class SimulatedEngine {
                     .append('\n');
         }
         return output.toString();
+    }
+
+    private String defaultDataRoot() {
+        String user = files.get(Rootless.MARKER_FILE);
+        return user == null ? "/var/lib/docker" : "/home/" + user.strip() + "/.local/share/docker";
     }
 
     private Optional<CommandResult> handleInstallationWithoutRestart(Command command) {

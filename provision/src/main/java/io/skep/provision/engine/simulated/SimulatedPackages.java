@@ -4,7 +4,6 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.binaries.BinaryArchive;
-import io.skep.provision.engine.installer.debian.AptRepository;
 import io.skep.provision.engine.installer.debian.OfflinePackages;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.installer.script.InstallScript;
@@ -53,7 +52,7 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     /** Returns the response to an installer command, or empty for any other command. */
     Optional<PackageResponse> respond(Command command, String origin) {
         String line = command.line();
-        if (line.contains("apt update") && line.contains(AptRepository.SOURCES_FILE)) {
+        if (line.endsWith("add_repository\n'")) {
             return Optional.of(success(""));
         }
         return Optional.ofNullable(commands.get(line))

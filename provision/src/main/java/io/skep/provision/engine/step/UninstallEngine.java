@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -39,15 +40,16 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         EngineSpec engine = EngineSpec.of(spec);
+        EngineStatus status = host.readStatus();
         if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
-                || hasEngineFromAnotherSource(host, installer)) {
+                || hasEngineFromAnotherSource(host, status, installer)) {
             context.progress(
                     "warning: the engine on " + host.name()
                             + " was not uninstalled, because it did not come from the packages or archive that its block names");
             return Entries.NONE;
         }
         host.connection().run(host.service().stop());
-        Optional<String> user = Rootless.readUser(host.connection());
+        String remains = describeRemains(host, status, Rootless.readUser(host.connection()));
         Rootless.disable(host);
         CommandResult result = InstallEngine.runDetached(host, "uninstall", installer.uninstall());
         HostFacts.invalidate(host.connection());
@@ -57,21 +59,33 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
                             + InstallEngine.summarizeErrors(result.stdout()),
                     /* retryable= */ false);
         }
-        context.progress("note: images and volumes remain in "
-                + engine.dataRoot()
-                        .known()
-                        .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
-                        .orElse("/var/lib/docker"));
+        context.progress("note: " + remains);
         return Entries.NONE;
+    }
+
+    /** Says where the engine's data is. The host tells that, because its owner may have chosen the place. */
+    private static String describeRemains(EngineHost host, EngineStatus status, Optional<String> rootlessUser)
+            throws RemoteException, InterruptedException {
+        if (status.daemon().isEmpty()) {
+            String standard =
+                    rootlessUser.map(name -> "~" + name + "/.local/share/docker").orElse("/var/lib/docker");
+            return "the engine's data remains in "
+                    + host.readFiles().daemonJson().path("data-root").asString(standard);
+        }
+        EngineStatus.Running running = status.daemon().get();
+        // A rootless engine runs a containerd of its own, below the data root.
+        return running.usesContainerdStore() && rootlessUser.isEmpty()
+                ? "volumes remain in " + running.dataRoot() + ", and images in containerd's directory, by default /var/lib/containerd"
+                : "images and volumes remain in " + running.dataRoot();
     }
 
     /**
      * Returns whether the host has an engine that this installer did not install. Returns false if no engine is
      * installed, so that an interrupted uninstallation can finish.
      */
-    private static boolean hasEngineFromAnotherSource(EngineHost host, EngineInstaller installer)
+    private static boolean hasEngineFromAnotherSource(EngineHost host, EngineStatus status, EngineInstaller installer)
             throws RemoteException, InterruptedException {
-        return host.readStatus().installed()
+        return status.installed()
                 && !host.connection().query(installer.checkOrigin()).isSuccess();
     }
 }

@@ -55,7 +55,7 @@ final class HostImpactView {
     private static String note(ContainerFate fate) {
         return switch (fate) {
             case RESTART -> "stopped with the engine; skep starts them again";
-            case STOP -> "stopped with the machine";
+            case STOP -> "stopped with the engine, and not started again";
             case DISCONNECT -> "cut off from overlay networks when the host leaves the swarm";
             case AUTO_REMOVE -> "run with --rm, so removed with any anonymous volumes when the engine stops";
             case REMOVE -> "gone with the engine; not managed by skep";

@@ -53,6 +53,10 @@ public final class ImpactJson {
                         "powered_off",
                         impact.poweredOff().stream().map(Address::toString).toList())
                 .withIf(
+                        !impact.uninstalled().isEmpty(),
+                        "uninstalled",
+                        impact.uninstalled().stream().map(Address::toString).toList())
+                .withIf(
                         !impact.waysBack().isEmpty(),
                         "ways_back",
                         impact.waysBack().stream()

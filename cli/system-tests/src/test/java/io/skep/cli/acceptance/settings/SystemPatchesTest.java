@@ -95,7 +95,9 @@ class SystemPatchesTest {
         example.skep().succeed("plan", "-detailed-exitcode");
 
         example.edit(patched, "");
-        example.skep().succeed("apply", "-auto-approve");
+        assertThat(example.skep().succeed("apply", "-auto-approve"))
+                .contains("Engines uninstalled")
+                .doesNotContain("Engines restarted", "precious");
 
         assertThat(lab.exec("two", "sh", "-c", "command -v dockerd; pidof dockerd; apt-mark showhold; dpkg --audit"))
                 .isEmpty();

@@ -36,7 +36,7 @@ class RootlessTest extends CommandFixture {
     void uninstalling_an_engine_clears_its_rootless_user() throws IOException {
         applyAndVerify("engine { rootless = \"ann\"  on_destroy = \"uninstall\" }");
 
-        assertThat(applyAndVerify("")).contains("remain in ~ann/.local/share/docker");
+        assertThat(applyAndVerify("")).contains("remain in /home/ann/.local/share/docker");
         assertThat(applyAndVerify("engine {}")).doesNotContain("run as");
     }
 

@@ -180,7 +180,7 @@ record AptPackages(List<String> names, List<String> replaced) {
     }
 
     /**
-     * Returns a command that removes the engine and CLI packages and then deletes the given files. It keeps containerd
+     * Returns a command that removes the engine and CLI packages and then deletes the given files, and Docker's repository if skep added it, perhaps for an earlier source. It keeps containerd
      * and runc, which other software may use. It does not purge, because that can delete the data root.
      */
     Command uninstall(String... files) {
@@ -194,7 +194,7 @@ record AptPackages(List<String> names, List<String> replaced) {
                 """.formatted(
                         names.stream().filter(name -> name.startsWith("docker")).collect(Collectors.joining(" ")),
                         INSTALLED_STATES,
-                        String.join(" ", files)));
+                        String.join(" ", files))).and(AptRepository.REMOVE);
     }
 
     /** Returns a read-only command that succeeds if a package is fully or partially installed. */

@@ -1,12 +1,22 @@
 package io.skep.provision.engine.installer.debian;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
+import io.skep.plans.text.Digests;
+import io.skep.provision.engine.installer.EngineInstaller;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 import io.skep.provision.engine.installer.DockerRepository;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 
 /**
  * Docker's apt repository for Debian or Ubuntu, or a mirror of it. The URLs, channels and key fingerprint come from
  * Docker's guide "Install Docker Engine on Debian". The sources file uses the "deb822-style format" of sources.list(5).
+ *
+ * <p>apt rejects all of its sources if two entries for one URL differ in their keys, and the host's owner may list this
+ * repository too, before or after skep. So skep's entry names a file that contains the URL (apt-transport-mirror(1)).
+ * To apt, that is another repository, which conflicts with no entry and keeps its own key.
  *
  * @param url the URL of the directory that contains {@code dists} and the key {@code gpg}
  * @param suite the release codename, such as {@code bookworm}
@@ -14,67 +24,6 @@ import io.skep.provision.facts.HostFacts;
  * @param fingerprint the 40-digit fingerprint of the only key that may sign the repository
  */
 public record AptRepository(String url, String suite, String channel, String fingerprint) {
-    private static final String FUNCTIONS = """
-            refuse() {
-              echo "E: $1"
-              exit 1
-            }
-            fingerprint() {
-              set -- "$1" $(od -An -tu1 -N3 "$1")
-              case ${2:-0} in
-                152|198) head=2 size=${3:-0} ;;
-                *) head=3 size=$((${3:-0} * 256 + ${4:-0})) ;;
-              esac
-              {
-                printf "\\\\231\\\\$(printf %03o $((size / 256)))\\\\$(printf %03o $((size % 256)))"
-                tail -c +$((head + 1)) "$1" | head -c "$size"
-              } | sha1sum | cut -d ' ' -f 1 | tr a-f A-F
-            }
-            """;
-
-    private static final String ADD_REPOSITORY = """
-            fresh=$(mktemp -d)
-            trap 'rm -rf "$said" "$said.status" "$fresh"' EXIT
-            case $url in
-              https:*) [ -e /etc/ssl/certs/ca-certificates.crt ] || apt install --no-install-recommends ca-certificates || exit 1 ;;
-            esac
-            /usr/lib/apt/apt-helper -o Acquire::Retries=3 -o APT::Sandbox::User=root download-file "$url/gpg" "$fresh/fetched" 2>&1 ||
-              refuse "the key $url/gpg cannot be fetched"
-            if head -n 1 "$fresh/fetched" | grep -q '^-----BEGIN PGP'; then
-              sed '1,/^[[:space:]]*$/d; /^=/,$d; /^-----END/,$d' "$fresh/fetched" | base64 -di > "$fresh/key"
-            else
-              cat "$fresh/fetched" > "$fresh/key"
-            fi
-            found=$(fingerprint "$fresh/key")
-            [ "$found" = "$pinned" ] || refuse "the key $url/gpg is not trusted: its fingerprint is $found, not $pinned"
-            aside=
-            for other in /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
-              if [ "$other" != "$list" ] && grep -qsF "$url" "$other" && ! grep '^[^#]*:/' "$other" | grep -qvF "$url"; then
-                echo "setting $other aside"
-                mv "$other" "$other.disabled"
-                aside="$aside $other"
-              fi
-            done
-            mkdir -p /etc/apt/keyrings
-            for file in "$key" "$list"; do [ ! -e "$file" ] || cp "$file" "$fresh/"; done
-            cat "$fresh/key" > "$key"
-            printf '%s\\n' "$wanted" > "$list"
-            apt update -o Dir::Etc::sourcelist="$list" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any && exit 0
-            for file in "$key" "$list"; do
-              if [ -e "$fresh/${file##*/}" ]; then cat "$fresh/${file##*/}" > "$file"; else rm -f "$file"; fi
-            done
-            for other in $aside; do mv "$other.disabled" "$other"; done
-            refuse "$url was refused, and apt's sources are as they were"
-            """;
-
-    /**
-     * Exits early if the repository is already configured and the package indexes, including the distribution's, are
-     * less than a day old.
-     */
-    private static final String EXIT_IF_CONFIGURED = """
-            if [ "$(cat "$list" 2> /dev/null)" = "$wanted" ] && apt-cache madison docker-ce | grep -q .; then
-            %sfi
-            """.formatted(AptScript.EXIT_IF_INDEXES_RECENT);
 
     private static final String DNS_CHECK_SCRIPT = """
             apt-config dump | grep -qiE '^Acquire::https?::(.*::)?Proxy' && exit 0
@@ -82,10 +31,22 @@ public record AptRepository(String url, String suite, String channel, String fin
             timeout 5 getent ahosts SERVER > /dev/null || echo SERVER
             """;
 
-    /** The path of the apt sources file on a host. */
-    public static final String SOURCES_FILE = "/etc/apt/sources.list.d/skep-docker.sources";
+    private static final String SOURCES_FILE = "/etc/apt/sources.list.d/skep-docker.sources";
+    private static final String KEYRING = "/etc/apt/keyrings/skep-docker.gpg";
+    private static final String URL_FILE_PREFIX = "/etc/apt/skep-docker-url-";
 
-    static final String KEYRING = "/etc/apt/keyrings/skep-docker.gpg";
+    private static final String FUNCTIONS = "list=" + SOURCES_FILE + " key=" + KEYRING + " url_files=" + URL_FILE_PREFIX
+            + "\n" + Scripts.load(AptRepository.class, "docker-repository.sh");
+
+    /** Removes skep's entry, if the host has one, and gives back the owner's entries that an earlier release disabled. */
+    static final Command REMOVE = PackageScript.of(FUNCTIONS + "remove_repository\n");
+
+    /**
+     * Gives back the owner's entries that an earlier release disabled, which then take the place of skep's. Otherwise
+     * skep's entry stays, because a rollback may need its packages.
+     */
+    static final Command GIVE_BACK =
+            PackageScript.of(FUNCTIONS + "[ -z \"$(set_aside_earlier)\" ] || remove_repository\n");
 
     private static final String DOCKER_FINGERPRINT = "9DC858229FC7DD38854AE2D88D81803C0EBFCD88";
 
@@ -101,34 +62,53 @@ public record AptRepository(String url, String suite, String channel, String fin
      */
     String sourcesEntry() {
         return """
-                # Written by skep; changes made here are lost.
+                # Written by skep for %s; changes made here are lost.
                 Types: deb
-                URIs: %s
+                URIs: mirror+file:%s
                 Suites: %s
                 Components: %s
                 Signed-By: %s %s
-                Check-Valid-Until: yes""".formatted(url, suite, channel, KEYRING, fingerprint);
+                Check-Valid-Until: yes""".formatted(url, urlFile(), suite, channel, KEYRING, fingerprint);
+    }
+
+    /** apt names its indexes after this file, so another URL or key never finds those of an earlier one. */
+    private String urlFile() {
+        byte[] identity = (url + " " + fingerprint).getBytes(StandardCharsets.UTF_8);
+        return URL_FILE_PREFIX + Digests.hex("SHA-256", identity).substring(0, 8);
     }
 
     /**
-     * Builds the script that adds a repository to apt. The key is trusted only if it has the pinned fingerprint. The
-     * repository stays in apt's sources only if its indexes are signed by that key and have not expired. Other entries for
-     * the same repository are disabled, because apt rejects entries that differ in their keys.
-     *
-     * <p>The script uses only tools that a minimal Debian has. It computes the fingerprint as the SHA-1 of the key's first
-     * packet (RFC 4880, sections 4.2 and 12.2).
+     * Builds the script that adds the repository to apt. The key is trusted only if it has the pinned fingerprint. The
+     * repository stays in apt's sources only if its indexes are signed by that key and have not expired, and if apt
+     * accepts it together with all other sources. Unless an update is forced, the script does nothing if the repository
+     * is there and the package indexes, including the distribution's, are less than a day old.
      */
-    static String prepareScript(AptRepository repository, boolean forceUpdate) {
-        String updateScript = forceUpdate
-                ? "apt update\n"
-                : EXIT_IF_CONFIGURED + "(\n" + AptScript.EXIT_IF_INDEXES_RECENT + "apt update\n)\n";
+    String prepareScript(boolean forceUpdate) {
+        String updateScript = forceUpdate ? "apt update\n" : """
+                if [ "$(cat "$list" 2> /dev/null)" = "$wanted" ] && apt-cache madison docker-ce | grep -qF "$url_file "; then
+                %1$sfi
+                (
+                %1$sapt update
+                )
+                """.formatted(AptScript.EXIT_IF_INDEXES_RECENT);
         return "umask 022"
-                + "\nurl=" + Command.quote(repository.url())
-                + "\npinned=" + repository.fingerprint()
-                + "\nwanted=" + Command.quote(repository.sourcesEntry())
-                + "\nkey=" + AptRepository.KEYRING
-                + "\nlist=" + AptRepository.SOURCES_FILE
-                + "\n" + FUNCTIONS + updateScript + "\n" + ADD_REPOSITORY;
+                + "\nurl=" + Command.quote(url)
+                + "\nurl_file=" + urlFile()
+                + "\npinned=" + fingerprint
+                + "\nwanted=" + Command.quote(sourcesEntry())
+                + "\nrefused=" + EngineInstaller.SOURCE_REFUSED
+                + "\n" + FUNCTIONS + updateScript + "add_repository\n";
+    }
+
+    /**
+     * Returns this repository's lines of a listing by {@code apt-cache madison}, because another entry may have another
+     * channel or key. If the repository could not be reached, the listing has none, and is returned whole.
+     */
+    String ownLines(String listing) {
+        String own = listing.lines()
+                .filter(line -> line.contains(urlFile() + " "))
+                .collect(Collectors.joining("\n"));
+        return own.isEmpty() ? listing : own;
     }
 
     /** Returns a script that prints the URL's host name if it cannot be resolved and no proxy is configured. */

@@ -99,6 +99,11 @@ public final class DebianPackages
 
     @Override
     public Command install(Optional<String> version, String listing) {
+        return installCommand(version, listing).and(AptRepository.GIVE_BACK);
+    }
+
+    /** Returns the install command for these packages, independent of the repository that they come from. */
+    static Command installCommand(Optional<String> version, String listing) {
         return AptPackages.DISTRIBUTION.install(packageSpecs(version, listing));
     }
 

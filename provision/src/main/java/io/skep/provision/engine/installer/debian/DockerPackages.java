@@ -60,7 +60,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
         return AptScript.of(
-                PackageScript.waitForCloudInit(facts) + AptRepository.prepareScript(repository, forceUpdate));
+                PackageScript.waitForCloudInit(facts) + repository.prepareScript(forceUpdate));
     }
 
     @Override
@@ -70,7 +70,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public List<String> parseVersions(String listing) {
-        return AptPackages.parseMadison(listing).getOrDefault(ENGINE_PACKAGE, List.of());
+        return AptPackages.parseMadison(repository.ownLines(listing)).getOrDefault(ENGINE_PACKAGE, List.of());
     }
 
     /**
@@ -80,7 +80,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
      */
     @Override
     public Command install(Optional<String> version, String listing) {
-        return installCommand(version, listing).and(AptPackages.MATCH_ROOTLESS_EXTRAS);
+        return installCommand(version, repository.ownLines(listing)).and(AptPackages.MATCH_ROOTLESS_EXTRAS);
     }
 
     /** Returns the install command for these packages, independent of the repository that they come from. */
@@ -90,12 +90,12 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command download(Optional<String> version, String listing) {
-        return AptPackages.download(packageSpecs(version, listing));
+        return AptPackages.download(packageSpecs(version, repository.ownLines(listing)));
     }
 
     @Override
     public Command listDownloads(Optional<String> version, String listing) {
-        return AptPackages.listDownloads(packageSpecs(version, listing));
+        return AptPackages.listDownloads(packageSpecs(version, repository.ownLines(listing)));
     }
 
     private static List<String> packageSpecs(Optional<String> version, String listing) {
@@ -137,6 +137,6 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command uninstall() {
-        return AptPackages.DOCKER.uninstall(AptRepository.SOURCES_FILE, AptRepository.KEYRING);
+        return AptPackages.DOCKER.uninstall();
     }
 }

@@ -96,10 +96,11 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
         String available = filterByDirectory(directory, listing);
         Command installation = AptPackages.parseMadison(available).containsKey(DOCKER_CE)
                 ? DockerPackages.installCommand(exact, available)
-                : new DebianPackages().install(exact, available);
+                : DebianPackages.installCommand(exact, available);
         return installation
                 .withEnv(APT_CONFIG_VARIABLE, repository().aptConfigPath())
-                .and(Command.mutating("ln", "-sfn", directory, CURRENT_LINK));
+                .and(Command.mutating("ln", "-sfn", directory, CURRENT_LINK))
+.and(AptRepository.GIVE_BACK);
     }
 
     /** Returns the directory that contains a version, preferring the current package set to earlier uploads. */

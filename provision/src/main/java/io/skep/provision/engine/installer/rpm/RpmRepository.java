@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.rpm;
 
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
+import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
@@ -20,6 +21,23 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
     private static final String DOCKER_FINGERPRINT = "060A61C51B558A7F742B77AAC52FEB6B621E9F35";
     private static final String KEY_DIRECTORY = "/etc/pki/rpm-gpg";
     private static final String REPO_FILE = "/etc/yum.repos.d/skep-docker.repo";
+
+    /**
+     * Writes the repository's file, and takes that back if the repository cannot be read, because every later command of
+     * the package manager would fail on it. The host's other repositories have their own IDs and cannot conflict with it.
+     * One of them that is down is left out of the trial.
+     */
+    private static final String TRY_REPOSITORY = """
+            former=$(cat "$list" 2> /dev/null)
+            if [ "$former" != "$wanted" ]; then
+              printf '%s\\n' "$wanted" > "$list"
+              if ! "$tool" -y --disablerepo='*' --enablerepo='skep-docker*' makecache; then
+                if [ -n "$former" ]; then printf '%s\\n' "$former" > "$list"; else rm -f "$list" "$key"; fi
+                echo "E: $url cannot be read, and the host's repositories are as they were"
+                exit 1
+              fi
+            fi
+            """;
 
     /** The script line that removes the repository and its keys from a host. */
     static final String REMOVE_SCRIPT = "rm -f " + REPO_FILE + " " + KEY_DIRECTORY + "/RPM-GPG-KEY-skep-docker-*\n";
@@ -63,14 +81,14 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
                 awk -F: '$1 == "pub" { key = 1 } $1 == "fpr" && key { print $10; key = 0 }')
               if [ "$found" != %3$s ]; then
                 echo "E: the key $url/gpg is not trusted: its fingerprint is" $found, not %3$s
-                exit 1
+                exit %4$d
               fi
               mkdir -p "${key%%/*}"
               chmod 644 "$work/key"
               mv "$work/key" "$key"
             fi
-            """.formatted(key, Command.quote(url), fingerprint)
-                + "cat > " + REPO_FILE + " <<'END'\n" + sections(facts, key) + "END\n";
+            """.formatted(key, Command.quote(url), fingerprint, EngineInstaller.SOURCE_REFUSED)
+                + "list=" + REPO_FILE + "\nwanted=" + Command.quote(sections(facts, key).strip()) + "\n" + TRY_REPOSITORY;
     }
 
     private String sections(HostFacts facts, String key) {

@@ -79,10 +79,10 @@ class DockerPackagesTest {
     void adds_the_docker_repository_with_a_pinned_signing_key() {
         assertThat(AptRepository.of(new DockerRepository("test", "", ""), facts("ubuntu", "noble"))
                         .sourcesEntry())
-                .isEqualTo("""
-                        # Written by skep; changes made here are lost.
+                .matches("""
+                        # Written by skep for https://download.docker.com/linux/ubuntu; changes made here are lost.
                         Types: deb
-                        URIs: https://download.docker.com/linux/ubuntu
+                        URIs: mirror\\+file:/etc/apt/skep-docker-url-\\p{XDigit}{8}
                         Suites: noble
                         Components: test
                         Signed-By: /etc/apt/keyrings/skep-docker.gpg 9DC858229FC7DD38854AE2D88D81803C0EBFCD88
@@ -96,6 +96,16 @@ class DockerPackagesTest {
     }
 
     @Test
+    void prefers_its_own_entry_to_one_of_the_owner_with_another_channel() {
+        String uri = packages.repository().sourcesEntry().replaceFirst("(?s).*URIs: (\\S+).*", "$1");
+        String listing = "docker-ce | 5:29.0.0~rc.1-1 | https://download.docker.com/linux/debian bookworm/test amd64 Packages\n"
+                + LISTING.replace("https://download.docker.com/linux/debian", uri);
+
+        assertThat(packages.parseVersions(listing)).hasSize(2).allMatch(version -> version.startsWith("5:28.5."));
+        assertThat(packages.install(Optional.empty(), listing).line()).contains("docker-ce=5:28.5.2-");
+    }
+
+    @Test
     void a_mirror_has_its_own_url_and_key() {
         DockerPackages mirror = new DockerPackages(
                 new DockerRepository(
@@ -106,7 +116,7 @@ class DockerPackagesTest {
 
         assertThat(mirror.repository().sourcesEntry())
                 .contains(
-                        "URIs: https://mirror.example.org/docker\n",
+                        "for https://mirror.example.org/docker;",
                         "skep-docker.gpg 433E28DDBF97FCCEB3C9EB67841E9CE3ABC87E0A\n");
         assertThat(mirror.source()).isEqualTo("the packages at https://mirror.example.org/docker");
         assertThat(mirror.checkDns().line()).contains("getent ahosts mirror.example.org ");

@@ -166,7 +166,7 @@ class RpmPackagesTest {
                         "url=https://download.docker.com/linux/rhel\n",
                         "curl -fsSL --retry 3 --max-time 60 -o \"$work/key\" \"$url/gpg\"",
                         "if [ \"$found\" != 060A61C51B558A7F742B77AAC52FEB6B621E9F35 ]; then",
-                        "cat > /etc/yum.repos.d/skep-docker.repo",
+                        "list=/etc/yum.repos.d/skep-docker.repo",
                         """
                         baseurl=https://download.docker.com/linux/rhel/9/$basearch/stable
                         enabled=1

@@ -3,6 +3,7 @@ package io.skep.provision.engine.installer.rpm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.provision.engine.LocalShell;
+import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RpmRepositoryTest {
 
     private static final String TRUSTED_FINGERPRINT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";
+    private static final String REFUSED = "exit " + EngineInstaller.SOURCE_REFUSED;
     private static final HostFacts ROCKY =
             new HostFacts("rocky", "9.6", "", "x86_64", "systemd", 2, "dnf", "6.1", 1, 1, false, false);
 
@@ -30,6 +32,7 @@ class RpmRepositoryTest {
     @BeforeEach
     void setUpHost() throws IOException {
         Files.createDirectories(root.resolve("etc/yum.repos.d"));
+        new LocalShell(root).stub("dnf", "[ ! -e unreadable ]");
         new LocalShell(root).stub("curl", """
                 while [ "$1" != -o ]; do shift; done
                 cat served > "$2"
@@ -58,15 +61,29 @@ class RpmRepositoryTest {
                 .contains(
                         "E: the key https://download.docker.com/linux/centos/gpg is not trusted: its fingerprint is 3AC5",
                         "not " + TRUSTED_FINGERPRINT,
-                        "exit 1");
+                        REFUSED);
 
         Files.writeString(root.resolve("served"), readKey("right.asc") + readKey("wrong.asc"));
-        assertThat(run()).contains("is not trusted", "exit 1");
+        assertThat(run()).contains("is not trusted", REFUSED);
 
         Files.writeString(root.resolve("served"), "<html>Please log in</html>");
-        assertThat(run()).contains("is not trusted", "exit 1");
+        assertThat(run()).contains("is not trusted", REFUSED);
         assertThat(root.resolve("etc/pki")).doesNotExist();
         assertThat(root.resolve("etc/yum.repos.d/skep-docker.repo")).doesNotExist();
+    }
+
+    @Test
+    void takes_back_a_repository_that_cannot_be_read() throws Exception {
+        Path file = root.resolve("etc/yum.repos.d/skep-docker.repo");
+        Files.writeString(root.resolve("served"), readKey("right.asc"));
+        Files.createFile(root.resolve("unreadable"));
+
+        assertThat(run()).contains("cannot be read, and the host's repositories are as they were", "exit 1");
+        assertThat(file).doesNotExist();
+
+        Files.writeString(file, "[skep-docker]\nbaseurl=former\n");
+        assertThat(run()).contains("exit 1");
+        assertThat(file).hasContent("[skep-docker]\nbaseurl=former\n");
     }
 
     private String run() throws IOException, InterruptedException {
@@ -75,7 +92,7 @@ class RpmRepositoryTest {
                 .script(ROCKY)
                 .replace("file:///etc", "file:///there")
                 .replace("/etc/", root + "/etc/");
-        return new LocalShell(root).run("(" + script + ")\necho exit $?").output();
+        return new LocalShell(root).run("(tool=dnf\n" + script + ")\necho exit $?").output();
     }
 
     private static String readKey(String name) throws IOException {
