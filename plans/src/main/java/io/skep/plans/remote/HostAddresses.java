@@ -28,8 +28,13 @@ public record HostAddresses(String host, List<InterfaceAddress> addresses) {
          * fall within large private subnets.
          */
         public boolean isDockerBridge() {
-            return device.matches("docker0|docker_gwbridge|br-[0-9a-f]{12}");
+            return HostAddresses.isDockerBridge(device);
         }
+    }
+
+    /** Returns whether an interface has one of the names that Docker gives its bridges. */
+    public static boolean isDockerBridge(String device) {
+        return device.matches("docker0|docker_gwbridge|br-[0-9a-f]{12}");
     }
 
     public HostAddresses {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.HostLinks;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -17,9 +19,9 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.SwarmDirectory;
-import io.skep.swarm.network.BuiltInNetworks;
+import io.skep.swarm.network.DefaultIngress;
+import io.skep.swarm.network.GatewayBridge;
 import io.skep.swarm.network.OverlayMtu;
-import io.skep.swarm.network.host.HostLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +54,7 @@ public record InitSwarm(
         // A host that is a manager, or is becoming one, may be left from an interrupted run of this
         // step. The check of the labels below tells whether its swarm belongs to this state.
         if (before.isInactive()) {
-            initialize(context, engine);
+            initialize(context, engine, before.localPools());
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
             throw new RemoteException(Autolock.lockedMessage(host), /* retryable= */ false)
                     .advising(Autolock.UNLOCK_STEPS);
@@ -76,20 +78,22 @@ public record InitSwarm(
         Optional<Integer> mtu = OverlayMtu.recordedIn(membership.cluster().labels());
         if (mtu.isPresent()) {
             context.progress("note: overlay networks get the MTU of the link between the nodes, " + mtu.get());
-            BuiltInNetworks.fitIngress(context, engine, mtu.get());
+            DefaultIngress.fit(context, engine, mtu.get());
         }
         return Cluster.outputs(membership, host);
     }
 
-    private void initialize(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+    private void initialize(ApplyContext context, EngineApi engine, LocalPools localPools)
+            throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
         NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
         NewSwarmNetwork network = NewSwarmNetwork.read(context, host, desired);
         checkRoutes(network.first(), SwarmSpec.of(desired).defaultAddrPool().require());
-        ObjectNode request =
-                SwarmDocument.initRequest(network.withFreePool(context, desired), addresses, context.ownership());
+        Entries fitted = network.withFreePool(context, desired, localPools);
+        ObjectNode request = SwarmDocument.initRequest(fitted, addresses, context.ownership());
         OverlayMtu.record(request.withObjectProperty("Spec"), network.mtu(addresses.overlayAddress()));
-        BuiltInNetworks.fitGatewayBridge(context, engine, network.first(), addresses.overlayAddress());
+        new GatewayBridge(context, engine, network.first(), localPools)
+                .fit(addresses.overlayAddress(), NewSwarmNetwork.overlayRanges(fitted));
         engine.post(ApiPath.to("/swarm/init"), request);
         context.progress("The swarm advertises " + addresses.advertise());
     }
@@ -105,7 +109,7 @@ public record InitSwarm(
         for (HostLinks.Route route : network.routes()) {
             for (String pool : pools) {
                 if (route.isInMainTable()
-                        && !route.isDefault()
+                        && route.isToNetwork()
                         && Cidr.parseIpv4(pool)
                                 .filter(route.destination()::overlaps)
                                 .isPresent()) {

@@ -5,17 +5,18 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.BridgeRanges;
+import io.skep.plans.network.FreeAddressPool;
+import io.skep.plans.network.HostLinks;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.network.PlannedSubnets;
-import io.skep.swarm.network.host.FreeAddressPool;
-import io.skep.swarm.network.host.HostLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,12 +89,13 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
     }
 
     /** Returns the spec with a pool of its own, if it states none and Docker's default would collide with something. */
-    Entries withFreePool(ApplyContext context, Entries spec) {
+    Entries withFreePool(ApplyContext context, Entries spec, LocalPools localPools) {
         SwarmSpec settings = SwarmSpec.of(spec);
         if (!settings.defaultAddrPool().require().isEmpty()) {
             return spec;
         }
         List<Cidr> used = usedRanges(context, spec);
+        used.addAll(localPools.bases());
         Optional<Cidr> collision =
                 used.stream().filter(FreeAddressPool.DOCKER_DEFAULT::overlaps).findFirst();
         if (collision.isEmpty()) {
@@ -114,11 +116,18 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
     private List<Cidr> usedRanges(ApplyContext context, Entries spec) {
         List<Cidr> used = new ArrayList<>(first.usedRanges());
         peers.forEach(peer -> used.addAll(peer.usedRanges()));
-        Stream<String> hostAddresses = context.outputs(Kinds.HOST).values().stream()
-                .map(HostOutputs::of)
-                .flatMap(host -> Stream.concat(host.privateAddress().stream(), host.address().stream()));
-        Stream.concat(hostAddresses, Values.textsOf(spec, FIXED_SUBNETS).stream())
-                .forEach(text -> Cidr.parseIpv4(text).ifPresent(used::add));
+        used.addAll(BridgeRanges.hostAddresses(context));
+        used.addAll(parse(Values.textsOf(spec, FIXED_SUBNETS).stream()));
         return used;
+    }
+
+    /** Returns the pools and the fixed subnets that a spec states. */
+    static List<Cidr> overlayRanges(Entries spec) {
+        return parse(Stream.concat(
+                SwarmSpec.of(spec).defaultAddrPool().require().stream(), Values.textsOf(spec, FIXED_SUBNETS).stream()));
+    }
+
+    private static List<Cidr> parse(Stream<String> ranges) {
+        return ranges.flatMap(range -> Cidr.parseIpv4(range).stream()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.engineapi;
 
+import io.skep.plans.network.LocalPools;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,6 +33,10 @@ public record EngineInfo(ObjectNode json) {
     /** Returns whether containers keep running while the engine restarts. */
     public boolean hasLiveRestore() {
         return json.path("LiveRestoreEnabled").asBoolean(false);
+    }
+
+    public LocalPools localPools() {
+        return LocalPools.reported(json.path("DefaultAddressPools"));
     }
 
     public String nodeState() {

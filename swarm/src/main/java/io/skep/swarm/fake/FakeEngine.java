@@ -1,5 +1,6 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -11,7 +12,6 @@ import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.EngineStart;
 import io.skep.swarm.manager.NodeIdentity;
-import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.service.rollout.FailedPull;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.network.BuiltInNetworks;
+import io.skep.swarm.network.GatewayBridge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -238,7 +238,7 @@ public final class FakeMember {
         setMembership("inactive", "", null);
     }
 
-    /** Simulates the config-only networks that are local to one fake engine. Guarded by the lock of the engine's swarm. */
+    /** Simulates the gateway bridge and the config-only networks, which are local to one fake engine. Guarded by the lock of the engine's swarm. */
     static final class LocalNetworks {
 
         private static final String PATH_PREFIX = "/networks/";
@@ -255,7 +255,7 @@ public final class FakeMember {
                 String method, String path, Map<String, String> query, JsonNode body) {
             if (method.equals("POST")) {
                 boolean isLocal = body.path("ConfigOnly").asBoolean(false)
-                        || body.path("Name").asString("").equals(BuiltInNetworks.GATEWAY_BRIDGE);
+                        || body.path("Name").asString("").equals(GatewayBridge.NAME);
                 return isLocal ? Optional.of(create(body)) : Optional.empty();
             }
             boolean local = query.getOrDefault("scope", "").equals("local");
@@ -290,7 +290,9 @@ public final class FakeMember {
             ObjectNode network = (ObjectNode) body.deepCopy();
             network.remove("CheckDuplicate");
             // Docker Engine 29 reports only the pools that it has allocated.
-            network.withObjectProperty("IPAM").putNull("Config");
+            if (body.path("ConfigOnly").asBoolean(false)) {
+                network.withObjectProperty("IPAM").putNull("Config");
+            }
             network.put("Id", "local-" + name)
                     .put("Scope", "local")
                     .put("Driver", body.path("Driver").asString("null"));

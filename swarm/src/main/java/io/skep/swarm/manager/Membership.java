@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
  * @param managers the addresses of the managers that the engine last knew of, without ports
  * @param address the advertised address; empty if the engine is in no swarm
  * @param cluster the swarm information that a manager reports; contains no tokens
+ * @param localPools the ranges from which the engine would take a gateway bridge
  */
 public record Membership(
         String state,
@@ -31,7 +33,8 @@ public record Membership(
         String error,
         List<String> managers,
         String address,
-        SwarmView cluster) {
+        SwarmView cluster,
+        LocalPools localPools) {
 
     private static final Pattern PORT = Pattern.compile(":\\d+$");
 
@@ -51,7 +54,8 @@ public record Membership(
                 info.swarmError(),
                 info.managers().stream().map(Membership::withoutPort).toList(),
                 info.nodeAddress(),
-                info.swarm());
+                info.swarm(),
+                info.localPools());
     }
 
     /**
@@ -69,7 +73,7 @@ public record Membership(
 
     /** Returns the membership of the same host after it has left the swarm. */
     public Membership afterLeaving() {
-        return new Membership(INACTIVE, "", false, "", List.of(), "", SwarmView.NONE);
+        return new Membership(INACTIVE, "", false, "", List.of(), "", SwarmView.NONE, localPools);
     }
 
     private static String withoutPort(String address) {

@@ -1,14 +1,15 @@
 package io.skep.swarm.network;
 
-import static io.skep.swarm.network.host.HostLinks.USUAL_MTU;
+import static io.skep.plans.network.HostLinks.USUAL_MTU;
 
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.HostLinks;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.SwarmView;
-import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,19 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                         .toList());
     }
 
+    public static List<Cidr> poolsOf(SwarmView swarm) {
+        return swarm.addressPools().stream()
+                .flatMap(pool -> Cidr.parseIpv4(pool).stream())
+                .toList();
+    }
+
     /**
      * Returns whether the full check is needed: the host has a small MTU, or uses addresses from the swarm's pool. This
      * saves listing the networks for most hosts.
      */
     public static boolean isInDoubt(SwarmView swarm, HostLinks host, String address) {
         return Math.min(host.mtuAt(address), host.outboundMtu()) < USUAL_MTU
-                || parse(swarm.addressPools())
+                || poolsOf(swarm).stream()
                         .anyMatch(pool -> host.usedRanges().stream().anyMatch(pool::overlaps));
     }
 
@@ -85,7 +92,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
         if (mtu >= USUAL_MTU) {
             return Optional.empty();
         }
-        return SwarmNetwork.local(engine, BuiltInNetworks.GATEWAY_BRIDGE)
+        return SwarmNetwork.local(engine, GatewayBridge.NAME)
                 .filter(bridge -> bridge.mtu().orElse(USUAL_MTU) > mtu)
                 .map(bridge -> new Misfit(
                         ClusterWarnings.OVERLAY_MTU_TOO_LARGE,
@@ -98,7 +105,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
         List<Cidr> used = host.usedRanges();
         List<SwarmNetwork> overlapping = overlays.stream()
                 .filter(network ->
-                        findOverlap(used, parse(network.subnets()).toList()).isPresent())
+                        findOverlap(used, network.ipv4Subnets().toList()).isPresent())
                 .toList();
         return findOverlap(used, subnetsOf(overlapping))
                 .map(range -> new Misfit(
@@ -111,8 +118,8 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
     /** Looks for an overlap with the subnets that the swarm will give to its next networks. */
     private Optional<Misfit> checkNextSubnets(HostLinks host) {
         List<Cidr> allocated = subnetsOf(overlays);
-        List<Cidr> next = parse(swarm.addressPools())
-                .flatMap(this::subnetsIn)
+        List<Cidr> next = poolsOf(swarm).stream()
+                .flatMap(pool -> new LocalPools.Pool(pool, swarm.subnetSize()).subnets())
                 .filter(subnet -> allocated.stream().noneMatch(subnet::overlaps))
                 .limit(NEXT_SUBNETS)
                 .toList();
@@ -123,14 +130,6 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
                         "Set a subnet that no host uses on each new network"));
     }
 
-    private Stream<Cidr> subnetsIn(Cidr pool) {
-        int size = Math.max(pool.prefixLength(), swarm.subnetSize());
-        return Stream.iterate(
-                new Cidr(pool.network(), pool.bits(), size),
-                pool::contains,
-                subnet -> new Cidr(subnet.end(), subnet.bits(), size));
-    }
-
     private static Optional<Cidr> findOverlap(List<Cidr> used, List<Cidr> subnets) {
         return used.stream()
                 .filter(range -> subnets.stream().anyMatch(range::overlaps))
@@ -138,11 +137,7 @@ public record NetworkFit(SwarmView swarm, List<SwarmNetwork> overlays) {
     }
 
     private static List<Cidr> subnetsOf(List<SwarmNetwork> networks) {
-        return networks.stream().flatMap(network -> parse(network.subnets())).toList();
-    }
-
-    private static Stream<Cidr> parse(List<String> blocks) {
-        return blocks.stream().flatMap(block -> Cidr.parseIpv4(block).stream());
+        return networks.stream().flatMap(SwarmNetwork::ipv4Subnets).toList();
     }
 
     private static String names(List<SwarmNetwork> networks) {

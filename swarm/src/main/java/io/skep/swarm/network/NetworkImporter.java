@@ -2,6 +2,7 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.FreeAddressPool;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -12,7 +13,6 @@ import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.UnsupportedFields;
 import io.skep.swarm.engineapi.SwarmView;
-import io.skep.swarm.network.host.FreeAddressPool;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.skep.swarm.network;
 
-import static io.skep.swarm.network.host.HostLinks.USUAL_MTU;
+import static io.skep.plans.network.HostLinks.USUAL_MTU;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.network.host.HostLinks;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

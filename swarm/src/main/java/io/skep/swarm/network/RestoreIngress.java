@@ -31,7 +31,7 @@ public record RestoreIngress(Address address) implements ObjectStep {
         }
         return Managers.execute(context, manager -> {
             if (SwarmNetwork.ingress(manager).isEmpty()) {
-                BuiltInNetworks.createIngress(manager, OverlayMtu.forNewNetwork(context));
+                DefaultIngress.create(manager, OverlayMtu.forNewNetwork(context));
             }
             return Entries.NONE;
         });

@@ -1,5 +1,6 @@
 package io.skep.swarm.network;
 
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A network, as an engine reports it. */
@@ -21,6 +23,9 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
 
     /** Each node allocates a network with one of these drivers by itself, while it runs a task on it. */
     static final Set<String> NODE_LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
+
+    /** The option that names a bridge network's interface. */
+    static final String DEVICE_OPTION = "com.docker.network.bridge.name";
 
     private static final ApiPath ALL = ApiPath.to("/networks");
 
@@ -135,6 +140,10 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                 .valueStream()
                 .map(pool -> pool.path("Subnet").asString(""))
                 .toList();
+    }
+
+    Stream<Cidr> ipv4Subnets() {
+        return subnets().stream().flatMap(subnet -> Cidr.parseIpv4(subnet).stream());
     }
 
     /** Returns the IP addresses of the nodes on this network, as far as the inspected engine has heard of them. */

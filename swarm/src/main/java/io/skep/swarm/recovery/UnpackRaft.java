@@ -4,15 +4,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.network.GatewayBridge;
 import java.util.List;
 
 /**
@@ -42,13 +46,19 @@ public record UnpackRaft(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        EngineReader engine = HostEngines.reader(context, host);
-        String dataRoot = engine.info().dataRoot();
+        EngineApi engine = HostEngines.api(context, host);
+        EngineInfo info = engine.info();
+        String dataRoot = info.dataRoot();
         Connection connection = context.connect(host);
         // The marker means that an earlier attempt has already extracted this archive, so the host is not checked
         // again.
         if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()) {
             RestoreTarget.requireRestorable(context, host, Cluster.id(context));
+            // The engine becomes a node when it starts from the archive.
+            String internalAddress =
+                    HostOutputs.of(context.outputs(host)).internalAddress().orElse("");
+            new GatewayBridge(context, engine, HostLinks.read(context, host), info.localPools())
+                    .fit(internalAddress, List.of());
         }
         CommandResult result = connection.runDetached(
                 context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.HostAddresses;
@@ -17,7 +18,6 @@ import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarmContext;
-import io.skep.swarm.network.host.HostLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.facts.HostFacts;
@@ -19,8 +20,8 @@ public record EngineSnapshot(ReadOnlyConnection reader, String name) {
         paths.add(Rootless.MARKER_FILE);
         paths.add(OriginalSettings.RECORD);
         paths.addAll(EngineDowntime.READ_PATHS);
-        ReadOnlyConnection reader =
-                host.prefetch(List.of(EngineStatus.COMMAND, HostFacts.COMMAND, HostSetup.COMMAND), paths);
+        ReadOnlyConnection reader = host.prefetch(
+                List.of(EngineStatus.COMMAND, HostFacts.COMMAND, HostSetup.COMMAND, HostLinks.READ), paths);
         HostFacts.readThrough(host, reader);
         return new EngineSnapshot(reader, name);
     }
@@ -35,6 +36,10 @@ public record EngineSnapshot(ReadOnlyConnection reader, String name) {
 
     public HostSetup setup() throws RemoteException, InterruptedException {
         return HostSetup.read(reader);
+    }
+
+    public HostLinks links() throws RemoteException, InterruptedException {
+        return HostLinks.read(reader);
     }
 
     /** Returns whether the host is set up for a rootless engine. */

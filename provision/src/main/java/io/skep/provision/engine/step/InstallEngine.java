@@ -5,6 +5,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.network.BridgeRanges;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -19,6 +20,8 @@ import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.HostSetup;
+import io.skep.provision.engine.daemon.InitialRanges;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;
@@ -210,12 +213,16 @@ public record InstallEngine(
                     current.daemonJson(),
                     OriginalSettings.withTakeovers(resolved, Set.of(), Entries.NONE, /* resumed= */ false));
         }
+        List<HostSetup.Flag> flags = snapshot.setup().flags(current);
         // A new engine gets skep's default log limits, unless a dockerd flag configures logging.
-        Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(current))
-                ? resolved
-                : LogLimit.withDefault(resolved, current.daemonJson());
+        Entries initialSpec =
+                LogLimit.isOverriddenBy(flags) ? resolved : LogLimit.withDefault(resolved, current.daemonJson());
         boolean renewCertificate = before.changePending();
-        host.write(host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate), current);
+        EngineFiles files = host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate);
+        BridgeRanges ranges = BridgeRanges.of(snapshot.links(), host.context());
+        host.write(
+                files.withDaemonJson(InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context()::progress)),
+                current);
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */

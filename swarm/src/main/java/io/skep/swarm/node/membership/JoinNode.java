@@ -4,6 +4,8 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.network.HostLinks;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
@@ -26,10 +28,9 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.manager.SwarmOutputs;
-import io.skep.swarm.network.BuiltInNetworks;
+import io.skep.swarm.network.GatewayBridge;
 import io.skep.swarm.network.NetworkFit;
 import io.skep.swarm.network.OverlayMtu;
-import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +78,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         }
         if (before.isInactive()) {
             try {
-                join(context, engine);
+                join(context, engine, before.localPools());
             } catch (EngineError e) {
                 // An earlier run may have left a redirect for a stale address on this host. If a manager now uses that
                 // address, the redirect sends the join to the wrong machine. Remove such redirects and try again.
@@ -86,7 +87,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 if (!mayBeDiverted || !AddressRedirect.removeAll(context.connect(host()))) {
                     throw e;
                 }
-                join(context, engine);
+                join(context, engine, before.localPools());
             }
         }
         // Wait until both the host and the managers report the membership.
@@ -148,14 +149,15 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         return membership;
     }
 
-    private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+    private void join(ApplyContext context, EngineApi engine, LocalPools localPools)
+            throws RemoteException, InterruptedException {
         NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
         String availability = NodeSpec.of(context.resolve(spec)).availability().get();
         // The host is in no swarm by now, so it has no old tasks to hide.
         new GossipFence(context, addresses.advertise()).liftForJoin();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
-        fitNetworks(context, engine, parameters.swarm(), addresses.overlayAddress());
+        fitNetworks(context, engine, localPools, parameters.swarm(), addresses.overlayAddress());
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));
         } catch (EngineError e) {
@@ -171,10 +173,11 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
      * Fits the gateway bridge and the MTU of future overlay networks to this host. Warns about existing networks that
      * do not fit the host.
      */
-    private void fitNetworks(ApplyContext context, EngineApi engine, SwarmView swarm, String overlayAddress)
+    private void fitNetworks(
+            ApplyContext context, EngineApi engine, LocalPools localPools, SwarmView swarm, String overlayAddress)
             throws RemoteException, InterruptedException {
         HostLinks network = HostLinks.read(context, host());
-        BuiltInNetworks.fitGatewayBridge(context, engine, network, overlayAddress);
+        new GatewayBridge(context, engine, network, localPools).fit(overlayAddress, NetworkFit.poolsOf(swarm));
         OverlayMtu.lowerTo(context, swarm, network.mtuAt(overlayAddress));
         if (NetworkFit.isInDoubt(swarm, network, overlayAddress)) {
             Managers.execute(context, manager -> NetworkFit.read(manager, swarm))

@@ -3,10 +3,10 @@ package io.skep.cli.scenarios.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.network.host.HostLinks;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package io.skep.swarm.network.host;
+package io.skep.plans.network;
 
 import io.skep.plans.hcl.net.Cidr;
 import java.util.Collection;
@@ -42,7 +42,7 @@ public final class FreeAddressPool {
     }
 
     /** Halves a block until each part is free or too small, and returns the free parts. */
-    private static Stream<Cidr> freeBlocks(Cidr block, Collection<Cidr> used, int longestPrefix) {
+    static Stream<Cidr> freeBlocks(Cidr block, Collection<Cidr> used, int longestPrefix) {
         List<Cidr> overlapping = used.stream().filter(block::overlaps).toList();
         if (overlapping.isEmpty()) {
             return Stream.of(block);

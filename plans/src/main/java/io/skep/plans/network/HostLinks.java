@@ -1,39 +1,62 @@
-package io.skep.swarm.network.host;
+package io.skep.plans.network;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.HostAddresses;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A host's network interfaces, addresses, routes and name servers, parsed from {@code ip} and {@code resolv.conf}. They
- * tell which MTU and which subnets an overlay network can have on that host.
+ * tell which MTU and which subnets Docker's networks can have on that host.
  *
  * <p>A list is empty if the host cannot print it. An unknown MTU counts as {@link #USUAL_MTU}.
+ *
+ * @param clients the address from which the host sees skep's connection come, if it can tell
  */
-public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers) {
+public record HostLinks(
+        List<Link> links, List<LinkAddress> addresses, List<Route> routes, List<Cidr> nameServers, List<Cidr> clients) {
 
     /** The MTU that Docker assumes for every network. */
     public static final int USUAL_MTU = 1500;
 
-    /** With systemd-resolved, only the second file names the real servers. */
+    /** sudo clears the environment, so the variable may be only in that of a parent. */
+    private static final String PRINT_CLIENT = """
+            pid=$$
+            while [ "${pid:-0}" -gt 1 ]; do
+              tr '\\0' '\\n' 2> /dev/null < "/proc/$pid/environ" | grep '^SSH_CONNECTION=' && break
+              pid=$(sed -n 's/^PPid:[^0-9]*//p' "/proc/$pid/status" 2> /dev/null)
+            done
+            """;
+
+    /** With a local stub resolver, only its own file names the real servers. */
     public static final Command READ = Command.readOnly("ip", "-o", "link", "show")
             .then(Command.readOnly("ip", "-o", "addr", "show"))
             .then(Command.readOnly("ip", "-4", "route", "show", "table", "all"))
             .then(Command.readOnly(
-                    "grep", "-hs", "^nameserver", "/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"));
+                    "grep",
+                    "-hs",
+                    "^nameserver",
+                    "/etc/resolv.conf",
+                    "/run/systemd/resolve/resolv.conf",
+                    "/run/NetworkManager/no-stub-resolv.conf",
+                    "/run/dnsmasq/resolv.conf"))
+            .then(Command.readOnly("sh", "-c", PRINT_CLIENT));
 
     private static final Pattern LINK = Pattern.compile("(?m)^\\d+: ([^\\s@:]+)\\S* <.*> mtu (\\d{1,9})");
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\d+: +([^\\s@]+)\\S* +inet6? +([^\\s/]+)(/\\d+)?");
     private static final Pattern ROUTE = Pattern.compile("(?m)^(default|[\\d./]+) .*$");
     private static final Pattern NAME_SERVER = Pattern.compile("(?m)^nameserver\\s+(\\S+)");
+    private static final Pattern CLIENT = Pattern.compile("(?m)^SSH_CONNECTION=(\\S+)");
     private static final Pattern DEVICE = Pattern.compile(" dev (\\S+)");
     private static final Pattern ROUTE_MTU = Pattern.compile(" mtu (?:lock )?(\\d{1,9})");
 
@@ -55,6 +78,11 @@ public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Rout
             return destination.prefixLength() == 0;
         }
 
+        /** Returns whether it leads to one network, and not to the internet or to half of it. */
+        public boolean isToNetwork() {
+            return destination.prefixLength() >= WIDEST_NETWORK;
+        }
+
         private String device() {
             return firstGroup(DEVICE, line).orElse("");
         }
@@ -62,10 +90,14 @@ public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Rout
 
     /** Reads the host with one command. */
     public static HostLinks read(ReadContext context, Address host) throws RemoteException, InterruptedException {
-        return parse(context.connectReadOnly(host).query(READ).stdout());
+        return read(context.connectReadOnly(host));
     }
 
-    static HostLinks parse(String output) {
+    public static HostLinks read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        return parse(host.query(READ).stdout());
+    }
+
+    public static HostLinks parse(String output) {
         return new HostLinks(
                 matches(LINK, output)
                         .map(link -> new Link(link.group(1), Integer.parseInt(link.group(2))))
@@ -74,9 +106,14 @@ public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Rout
                         .flatMap(match -> toAddress(match).stream())
                         .toList(),
                 matches(ROUTE, output).flatMap(match -> toRoute(match).stream()).toList(),
-                matches(NAME_SERVER, output)
-                        .flatMap(server -> Cidr.parseIpv4(server.group(1)).stream())
-                        .toList());
+                ipv4Addresses(NAME_SERVER, output),
+                ipv4Addresses(CLIENT, output));
+    }
+
+    private static List<Cidr> ipv4Addresses(Pattern pattern, String output) {
+        return matches(pattern, output)
+                .flatMap(match -> Cidr.parseIpv4(match.group(1)).stream())
+                .toList();
     }
 
     private static Optional<LinkAddress> toAddress(MatchResult match) {
@@ -99,16 +136,60 @@ public record HostLinks(List<Link> links, List<LinkAddress> addresses, List<Rout
         return matches(pattern, text).map(match -> match.group(1)).findFirst();
     }
 
-    /** Returns the addresses that a task could no longer reach if its overlay network had them too. */
+    /** Returns the addresses that could no longer be reached if a network of Docker's had them too. */
     public List<Cidr> usedRanges() {
         return Stream.of(
                         routes.stream().map(Route::destination),
                         addresses.stream().map(LinkAddress::subnet),
-                        nameServers.stream())
+                        nameServers.stream(),
+                        clients.stream())
                 .flatMap(ranges -> ranges)
                 .filter(range -> !range.isIpv6() && range.prefixLength() >= WIDEST_NETWORK)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the destinations of the main table that need no gateway. */
+    List<Cidr> onLinkRanges() {
+        return routes.stream()
+                .filter(route -> route.isInMainTable()
+                        && !route.isDefault()
+                        && route.line().contains(" scope link"))
+                .map(Route::destination)
+                .toList();
+    }
+
+    public List<Cidr> subnetsOn(String device) {
+        return addresses.stream()
+                .filter(address -> address.device().equals(device))
+                .map(LinkAddress::subnet)
+                .toList();
+    }
+
+    HostLinks withoutDockerBridges() {
+        return without(HostAddresses::isDockerBridge);
+    }
+
+    /**
+     * Returns the host without some bridges and what is on them. That includes a name server that listens on one, and a
+     * client inside one: it is connected, so it is a container.
+     */
+    public HostLinks without(Predicate<String> isBridge) {
+        List<LinkAddress> bridges = addresses.stream()
+                .filter(address -> isBridge.test(address.device()))
+                .toList();
+        return new HostLinks(
+                links,
+                addresses.stream().filter(address -> !bridges.contains(address)).toList(),
+                routes.stream().filter(route -> !isBridge.test(route.device())).toList(),
+                nameServers.stream()
+                        .filter(server -> bridges.stream()
+                                .noneMatch(bridge -> bridge.address().equals(server)))
+                        .toList(),
+                clients.stream()
+                        .filter(client -> bridges.stream()
+                                .noneMatch(bridge -> bridge.subnet().contains(client)))
+                        .toList());
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.skep.swarm.network.host;
+package io.skep.plans.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
