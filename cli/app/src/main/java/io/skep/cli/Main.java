@@ -7,6 +7,7 @@ import io.skep.cli.context.StandardOutput;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.retry.TimeLimits;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,10 @@ public final class Main {
         }
         // Every topology needs the security providers, and loading them takes 10 ms.
         Thread.ofPlatform().daemon().name("class preloader").start(() -> Sha256.hex(new byte[0]));
+        PauseNotices.setSink(notice -> {
+            err.println(notice);
+            err.flush();
+        });
         return run(args, CommandContext.system(out, err));
     }
 

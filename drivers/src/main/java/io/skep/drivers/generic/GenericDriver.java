@@ -11,6 +11,7 @@ import io.skep.drivers.support.DriverSchemas;
 import io.skep.drivers.support.EndpointResolver;
 import io.skep.drivers.support.SshSettings;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.pace.SshPort;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Attribute;
@@ -19,9 +20,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +32,6 @@ import java.util.Optional;
  * the machine.
  */
 public final class GenericDriver implements Driver {
-
-    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String MACHINE_FLAG_ALIASES = """
@@ -118,9 +114,9 @@ public final class GenericDriver implements Driver {
             return host; // Reachability through a jump host is checked on the first connection.
         }
         int port = SshSettings.of(site.settings()).portOrDefault();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(id, port), CONNECT_TIMEOUT_MILLIS);
-        } catch (IOException e) {
+        try {
+            SshPort.of(tag.name(), id, port).requireOpen();
+        } catch (RemoteException e) {
             throw new RemoteException("cannot connect to " + id + " port " + port, false, e);
         }
         return host;

@@ -180,7 +180,9 @@ public final class LabDriver implements Driver, PowerControl {
         Found found = host.toFound(engine, loginKey(site));
         if (found.endpoint().isPresent()) {
             // A host without an engine has no later step that would wait for it.
-            sshReadiness.apply(host.kernel()).await(tag.name(), found.endpoint().get());
+            SshReadiness readiness = sshReadiness.apply(host.kernel());
+            (existing.isPresent() ? readiness : readiness.onFirstBoot())
+                    .await(tag.name(), found.endpoint().get());
         }
         return found;
     }

@@ -2,11 +2,10 @@ package io.skep.drivers.machine;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.pace.SshPort;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.text.Wording;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,16 +23,19 @@ interface HostKeyScanner {
 
     private static String await(String address, int port, Duration timeout)
             throws RemoteException, InterruptedException {
-        List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address);
-        CommandResult scan = RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
-                .last(
-                        () -> scan(command),
-                        result -> preferredKey(result.stdout()).isPresent());
-        return preferredKey(scan.stdout())
+        String line;
+        try {
+            line = SshPort.of(address, address, port).scanKey(timeout, HostKeyScanner::scan);
+        } catch (RemoteException e) {
+            throw new RemoteException(
+                    "No SSH server responded at " + address + ":" + port + " " + TimeLimits.within(timeout) + ": "
+                            + e.getMessage() + ". Check that this computer can reach that port.",
+                    false,
+                    e);
+        }
+        return preferredKey(line)
                 .orElseThrow(() -> new RemoteException(
-                        "No SSH server responded at " + address + ":" + port + " " + TimeLimits.within(timeout)
-                                + Wording.lastOutput(scan.stderr()) + ". Check that this computer can reach that port.",
-                        false));
+                        "The SSH server at " + address + ":" + port + " has no host key of a supported type.", false));
     }
 
     /** Returns the key of the type that OpenSSH prefers from the output of ssh-keyscan. */

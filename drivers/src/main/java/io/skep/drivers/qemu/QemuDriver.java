@@ -122,7 +122,8 @@ public final class QemuDriver implements Driver, PowerControl {
         QemuDirectory directory = directories.find(tag).orElseThrow();
         Found host = observe(directory, site);
         site.progress("Waiting for SSH on host " + tag.name());
-        sshReadiness.await(
+        SshReadiness readiness = complete ? sshReadiness : sshReadiness.onFirstBoot();
+        readiness.await(
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(

@@ -118,7 +118,8 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         VirtualMachine machine = VirtualMachines.list(vboxManage).find(tag).orElseThrow();
         Found host = machine.toFound(loginKey(site));
         site.progress("Waiting for SSH on host " + tag.name());
-        sshReadiness.await(
+        SshReadiness readiness = complete ? sshReadiness : sshReadiness.onFirstBoot();
+        readiness.await(
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(

@@ -55,6 +55,11 @@ public interface ReadContext {
         return Silence.reason(observed(host)).isPresent();
     }
 
+    /** Returns whether a silent host's machine runs and keeps skep out. No advice may treat such a host as lost. */
+    default boolean isLockedOut(Address host) {
+        return Silence.isLockOut(observed(host));
+    }
+
     /**
      * Returns whether a resource is known to be slated for removal: during planning, because the topology omits it; in
      * a step, because the plan deletes it.

@@ -79,6 +79,11 @@ final class RememberingConnection implements Connection {
     }
 
     @Override
+    public void expectReboot() throws RemoteException, InterruptedException {
+        host.expectReboot();
+    }
+
+    @Override
     public CommandResult runOnNewConnection(Command command) throws RemoteException, InterruptedException {
         return changing(() -> host.runOnNewConnection(command));
     }

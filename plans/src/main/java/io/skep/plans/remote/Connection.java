@@ -57,4 +57,7 @@ public interface Connection extends Looking {
 
     /** Copies a local file of any size to the host, owned by root and with mode 0600. */
     void upload(Path file, String path) throws RemoteException, InterruptedException;
+
+    /** Says that the caller is about to reboot the host, so that it is found again as soon as its firewall allows. */
+    default void expectReboot() throws RemoteException, InterruptedException {}
 }

@@ -4,7 +4,7 @@ package io.skep.plans.remote;
  * A machine did not answer an attempt to connect: the attempt timed out, was refused, had no route or was dropped. A
  * machine that rejects the login or shows another host key has answered.
  */
-public final class NoAnswerException extends RemoteException {
+public sealed class NoAnswerException extends RemoteException permits LockedOutException {
     private static final long serialVersionUID = 1L;
 
     public NoAnswerException(String message) {

@@ -11,4 +11,9 @@ public interface Witness {
 
     /** Returns whether the host is known to be down. Returns false if that cannot be told. */
     boolean reportsDown() throws InterruptedException;
+
+    /** Returns whether the host is known to have accepted logins at this address and port, so that neither is mistyped. */
+    default boolean knowsEndpoint() {
+        return false;
+    }
 }

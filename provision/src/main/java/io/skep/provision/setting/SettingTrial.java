@@ -15,9 +15,7 @@ import io.skep.plans.text.Wording;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
-import io.skep.provision.ssh.auth.LoginRejectedException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,18 +39,6 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
             """;
 
     private static final int SECONDS = 60;
-
-    /**
-     * The pause before the last login attempt. A firewall's limit on new connections, such as
-     * ufw's, lifts after half a minute without a connection.
-     */
-    private static final int QUIET_SECONDS = 31;
-
-    /**
-     * How many logins are tried within seconds of each other. One more attempt follows after {@link
-     * #QUIET_SECONDS}, if the trial has enough time left.
-     */
-    private static final int QUICK_ATTEMPTS = 3;
 
     // The exit statuses of END.
     private static final int ALREADY_REVERTED = 3;
@@ -84,32 +70,19 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
 
     /** Confirms the change through a new login, or reverts it. The open connection proves nothing about the next login. */
     void confirm(Address target, NextStep advice) throws RemoteException, InterruptedException {
-        Instant start = context.now();
-        for (int attempt = 1; ; attempt++) {
-            try {
-                if (host.runOnNewConnection(end("finish")).isSuccess()) {
-                    return;
-                }
-                break;
-            } catch (RemoteException failure) {
-                // Retry a refused connection, because sshd may be restarting. Do not retry a
-                // rejected login, because sshd penalizes the client's address for each one.
-                if (failure instanceof LoginRejectedException || !mayRetry(attempt, start)) {
-                    throw new UserError(
-                            target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
-                            failure,
-                            advice);
-                }
-                context.sleep(Duration.ofSeconds(attempt == QUICK_ATTEMPTS ? QUIET_SECONDS : attempt));
-            }
+        CommandResult result;
+        try {
+            result = host.runOnNewConnection(end("finish"));
+        } catch (RemoteException failure) {
+            throw new UserError(
+                    target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
+                    failure,
+                    advice);
         }
-        throw new RemoteException(
-                target.label() + ": the host undid the change before skep could confirm it", /* retryable= */ true);
-    }
-
-    private boolean mayRetry(int failedAttempts, Instant start) {
-        boolean hasTimeForQuietPeriod = !context.now().isAfter(start.plusSeconds(SECONDS - QUIET_SECONDS - 10));
-        return failedAttempts < QUICK_ATTEMPTS || (failedAttempts == QUICK_ATTEMPTS && hasTimeForQuietPeriod);
+        if (!result.isSuccess()) {
+            throw new RemoteException(
+                    target.label() + ": the host undid the change before skep could confirm it", /* retryable= */ true);
+        }
     }
 
     /** Reverts the trial through the open connection, or waits for the host's timer if that no longer works. */

@@ -160,11 +160,16 @@ final class SshConnection implements Connection {
 
     @Override
     public CommandResult runOnNewConnection(Command command) throws RemoteException, InterruptedException {
-        try (ConnectionPool separate = pool.separate()) {
+        try (ConnectionPool separate = pool.openSeparate()) {
             SshConnection connection = new SshConnection(shell, separate);
             connection.open(Duration.ZERO, _ -> {});
             return connection.run(command);
         }
+    }
+
+    @Override
+    public void expectReboot() throws RemoteException, InterruptedException {
+        pool.expectReboot(LimitRules.mayLimitConnections(this));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.local.HomeDirectory;
+import io.skep.plans.pace.ConnectionPace;
+import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
@@ -15,9 +17,11 @@ import io.skep.provision.ssh.transport.SshLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
 
@@ -34,6 +38,7 @@ public final class SshConnections implements AutoCloseable {
     private record CachedConnection(SshConnection connection, ConnectionPool pool) {}
 
     private final LoginMethods.UserKeys userKeys;
+    private final BiFunction<String, Endpoint, ConnectionPace> paces;
     private final Map<ConnectionKey, CachedConnection> cache = new ConcurrentHashMap<>();
 
     /** Creates an instance that takes keys from files or from the agent at {@code agentSocket}. */
@@ -43,7 +48,22 @@ public final class SshConnections implements AutoCloseable {
 
     /** Creates an instance that also tries ssh's default identity files in {@code home}. */
     SshConnections(Optional<Path> agentSocket, Optional<Path> home) {
+        this(
+                agentSocket,
+                home,
+                (host, endpoint) -> new ConnectionPace(
+                        host,
+                        endpoint.address(),
+                        endpoint.port(),
+                        Optional.empty(),
+                        InstantSource.system(),
+                        Thread::sleep));
+    }
+
+    SshConnections(
+            Optional<Path> agentSocket, Optional<Path> home, BiFunction<String, Endpoint, ConnectionPace> paces) {
         this.userKeys = new LoginMethods.UserKeys(agentSocket, home);
+        this.paces = paces;
     }
 
     /** Creates an instance that uses the agent at {@code SSH_AUTH_SOCK}, if set, and ssh's default identity files. */
@@ -52,7 +72,8 @@ public final class SshConnections implements AutoCloseable {
                 Optional.ofNullable(System.getenv("SSH_AUTH_SOCK"))
                         .filter(text -> !text.isBlank())
                         .map(Path::of),
-                Optional.of(HomeDirectory.of(System.getenv())));
+                Optional.of(HomeDirectory.of(System.getenv())),
+                (host, endpoint) -> ConnectionPace.of(host, endpoint.address(), endpoint.port()));
     }
 
     /**
@@ -66,7 +87,7 @@ public final class SshConnections implements AutoCloseable {
      */
     public Connection connect(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        return connect(host, endpoint, timeout, _ -> {});
+        return connect(host, endpoint, timeout, PauseNotices::show);
     }
 
     /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */
@@ -101,7 +122,12 @@ public final class SshConnections implements AutoCloseable {
             throws RemoteException, InterruptedException {
         try {
             return SshConnector.learnHostKey(
-                    new JumpTunnel(host, endpoint, this::poolFor), algorithms(endpoint), userKeys, timeout, onWait);
+                    new JumpTunnel(host, endpoint, this::poolFor),
+                    paces.apply(host, endpoint),
+                    algorithms(endpoint),
+                    userKeys,
+                    timeout,
+                    onWait);
         } catch (RemoteException failure) {
             throw asNonRetryable(failure);
         }
@@ -142,7 +168,8 @@ public final class SshConnections implements AutoCloseable {
 
     private CachedConnection createConnection(ConnectionKey key) {
         JumpTunnel tunnel = new JumpTunnel(key.host, key.endpoint, this::poolFor);
-        SshConnector connector = new SshConnector(tunnel, algorithms(key.endpoint), userKeys);
+        SshConnector connector =
+                new SshConnector(tunnel, paces.apply(key.host, key.endpoint), algorithms(key.endpoint), userKeys);
         ConnectionPool pool = new ConnectionPool(connector);
         return new CachedConnection(new SshConnection(new RootShell(key.host, key.endpoint), pool), pool);
     }

@@ -6,9 +6,11 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -153,9 +155,11 @@ public final class VolumeChecks implements PlanCheck {
                     "Volume's host does not respond",
                     "This plan removes or replaces " + holder + ", but the data of " + volume
                             + " cannot be moved off it.",
-                    "Bring " + holder + " back online. If it is lost, add "
-                            + Command.quote(PlanOptions.lostOption(before.hostAddress()))
-                            + ". The plan then offers the newest backup."));
+                    Silence.isLockOut(context.observed(before.hostAddress()))
+                            ? LockedOutException.ADVICE
+                            : "Bring " + holder + " back online. If it is lost, add "
+                                    + Command.quote(PlanOptions.lostOption(before.hostAddress()))
+                                    + ". The plan then offers the newest backup."));
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && !changes) {
             found.add(error(
                     "Volume would be lost with its host",

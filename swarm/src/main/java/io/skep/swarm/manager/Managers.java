@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -296,6 +297,9 @@ public final class Managers {
         boolean allStopped = !managers.isEmpty()
                 && managers.stream()
                         .allMatch(node -> context.observed(node.host()).isStopped());
+        if (managers.stream().anyMatch(node -> context.isLockedOut(node.host()))) {
+            return NextStep.manual(LockedOutException.ADVICE);
+        }
         return allStopped ? NextStep.skep("start", "-all") : BRING_BACK;
     }
 

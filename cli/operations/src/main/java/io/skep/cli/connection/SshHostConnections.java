@@ -1,5 +1,6 @@
 package io.skep.cli.connection;
 
+import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Looking;
@@ -44,7 +45,7 @@ public final class SshHostConnections implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, _ -> {});
+        return connect(host, outputs, PauseNotices::show);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static io.skep.provision.problem.Problem.manual;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -38,10 +39,12 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
         return switch (host.condition()) {
             case STOPPED -> start();
             case UNREACHABLE ->
-                manual(
-                        "Check that the host is on and accepts SSH connections. If its address has changed, correct it"
-                                + " in the topology and run `skep apply`.",
-                        replaceOnlyManager(host));
+                isLockedOut(host)
+                        ? manual(LockedOutException.ADVICE)
+                        : manual(
+                                "Check that the host is on and accepts SSH connections. If its address has changed, correct it"
+                                        + " in the topology and run `skep apply`.",
+                                replaceOnlyManager(host));
             case FOREIGN -> manual("Check that the topology and the credentials are those of this cluster.");
             case ENGINE_UNREADABLE ->
                 manual("Repair the engine or its settings on the host. `journalctl -u docker` shows its log.", apply());
@@ -53,6 +56,12 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
             case DRAINED_MANUALLY, DRAINED_FOR_STOP -> List.of(NextStep.skep("activate", argument(host)));
             default -> apply();
         };
+    }
+
+    private boolean isLockedOut(HostHealth host) {
+        return inputs.cluster()
+                .filter(cluster -> cluster.refresh().context().isLockedOut(host.address()))
+                .isPresent();
     }
 
     /**

@@ -10,6 +10,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
@@ -85,7 +86,11 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
                 .filter(awaited::contains)
                 .sorted()
                 .findFirst()
-                .map(host -> Deferral.of(change, type.describeNeed(change, host)));
+                .map(host -> Deferral.of(
+                        change,
+                        Silence.isLockOut(inputs.observed(host))
+                                ? "it needs " + host.label() + ", which keeps SSH connections out"
+                                : type.describeNeed(change, host)));
     }
 
     private Optional<Deferral> needsDependency(Change change) {

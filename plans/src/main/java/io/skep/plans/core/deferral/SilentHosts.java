@@ -8,6 +8,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -110,7 +111,9 @@ public final class SilentHosts {
     /** Returns the hazard of a silent host that stays in the topology. */
     public Diagnostic hazard(Address host) {
         String hint = "When " + host.label() + " answers again, run `skep apply`.";
-        if (!inputs.options().lostHosts().contains(host)) {
+        if (Silence.isLockOut(inputs.observed(host))) {
+            hint = LockedOutException.ADVICE + " " + hint;
+        } else if (!inputs.options().lostHosts().contains(host)) {
             hint += " If it is lost for good, `skep status` shows how to go on with "
                     + Command.quote(PlanOptions.lostOption(host)) + ".";
         }

@@ -89,7 +89,8 @@ public record Removals(PlanInputs inputs) {
                         .filter(stored -> HostOutputs.of(stored.spec()).isGeneric())
                         .isPresent()
                 && Silence.reason(inputs.observed().getOrDefault(host, new Observed.Absent()))
-                        .isPresent();
+                        .isPresent()
+                && !Silence.isLockOut(inputs.observed(host));
     }
 
     /**

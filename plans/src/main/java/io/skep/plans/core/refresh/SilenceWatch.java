@@ -5,7 +5,6 @@ import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
@@ -18,6 +17,7 @@ import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The connections of one refresh. When a host does not answer, this notes its {@link Silence} among the observations, and
@@ -33,24 +33,46 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
             throws RemoteException, InterruptedException {
-        Optional<String> silence = Optional.ofNullable(observed.get(host)).flatMap(Silence::reason);
+        Optional<NoAnswerException> silence =
+                Optional.ofNullable(observed.get(host)).flatMap(Silence::failure);
         if (silence.isPresent()) {
-            throw new NoAnswerException(silence.get());
+            throw silence.get();
         }
         try {
-            return hosts.connectReadOnly(host, outputs, witness);
+            return hosts.connectReadOnly(host, outputs, withState(witness, host, outputs));
         } catch (RemoteException failure) {
             if (NoAnswerException.isCauseOf(failure) && hasAnsweredBefore(types, state, host)) {
-                noteSilence(host, FailureMessage.of(failure));
+                noteSilence(host, failure);
             }
             throw failure;
         }
     }
 
+    /** Adds what the state knows, which a pipeline's new runner has no other record of. */
+    private Witness withState(Witness witness, Address host, Entries outputs) {
+        return new Witness() {
+            @Override
+            public boolean reportsDown() throws InterruptedException {
+                return witness.reportsDown();
+            }
+
+            @Override
+            public boolean knowsEndpoint() {
+                return hasAnsweredBefore(types, state, host)
+                        && state.resource(host)
+                                .filter(stored -> Stream.of("address", "port")
+                                        .allMatch(
+                                                key -> stored.outputs().get(key).equals(outputs.get(key))))
+                                .isPresent();
+            }
+        };
+    }
+
     /** A host that has not been observed yet is being read by its driver, which may try other addresses than its own. */
-    private void noteSilence(Address host, String reason) {
+    private void noteSilence(Address host, RemoteException failure) {
         observed.computeIfPresent(
-                host, (_, found) -> found instanceof Observed.Present present ? Silence.noted(present, reason) : found);
+                host,
+                (_, found) -> found instanceof Observed.Present present ? Silence.noted(present, failure) : found);
     }
 
     /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */

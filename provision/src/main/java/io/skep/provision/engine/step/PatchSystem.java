@@ -88,6 +88,7 @@ public record PatchSystem(
         if (upgradePackages(host, desired, downtime)) {
             host.context().progress("note: rebooting " + host.name());
             downtime.begin();
+            host.connection().expectReboot();
             EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
         }
         CheckContainerStart.verify(host, "the system packages were upgraded");

@@ -26,6 +26,7 @@ public record RebootHost(Address address) implements StepOnHost {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address.engine());
+        host.connection().expectReboot();
         EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
         CheckContainerStart.awaitBoot(host, "it was rebooted", false);
         return Entries.NONE;

@@ -130,6 +130,7 @@ public record RestartForSettings(Address address, Address host, Entries engine, 
         if (reboots) {
             downtime.begin();
             context.progress("note: rebooting " + machine.name());
+            connection.expectReboot();
             EngineFiles.requireSuccess(connection.run(SystemPatches.REBOOT));
             if (address.is(Kinds.ENGINE)) {
                 CheckContainerStart.verify(machine, "the host was rebooted");

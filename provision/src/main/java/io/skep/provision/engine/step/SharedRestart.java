@@ -149,6 +149,7 @@ final class SharedRestart {
     private Optional<String> reboot() throws RemoteException, InterruptedException {
         host.context().progress("note: rebooting " + host.name());
         downtime.begin();
+        host.connection().expectReboot();
         EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
         CheckContainerStart.awaitBoot(host, "it was rebooted", /* hasEngine= */ false);
         // Starting an engine that has not come up by itself either helps, or tells why it does not start.

@@ -1,6 +1,8 @@
 package io.skep.provision.ssh.transport;
 
 import io.skep.plans.core.runtime.FailureMessage;
+import io.skep.plans.pace.Reception;
+import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
@@ -29,10 +31,25 @@ final class ConnectFailures {
     }
 
     /** Returns whether the server accepted the connection, and closed it before the login. */
-    static boolean wasClosedByServer(NoAnswerException failure) {
-        return failure.getCause() instanceof SSHException closed
+    static boolean wasClosedByServer(RemoteException failure) {
+        return failure instanceof NoAnswerException
+                && failure.getCause() instanceof SSHException closed
                 && !(closed.getCause() instanceof SocketTimeoutException
                         || closed.getCause() instanceof TimeoutException);
+    }
+
+    /** Returns what a failed attempt means for the pace of the next, given the start of what the server sent. */
+    static Reception classify(Endpoint endpoint, IOException failure, String received) {
+        if (isTurningAway(received)) {
+            return Reception.REFUSED;
+        }
+        return failure instanceof SSHException
+                ? Reception.ofMissingGreeting(failure)
+                : Reception.ofFailure(endpoint.address(), failure);
+    }
+
+    private static boolean isTurningAway(String received) {
+        return received.startsWith("Not allowed at this time") || received.startsWith("Exceeded MaxStartups");
     }
 
     /** Returns the error for an attempt that was given up early. */
@@ -43,7 +60,7 @@ final class ConnectFailures {
 
     /** Returns the error for a failed attempt, given the start of what the server sent. */
     static RemoteException toRemoteException(String target, IOException failure, String received) {
-        return received.startsWith("Not allowed at this time") || received.startsWith("Exceeded MaxStartups")
+        return isTurningAway(received)
                 ? new RemoteException("cannot reach " + target + ": " + TURNED_AWAY, true, failure)
                 : toRemoteException(target, failure);
     }
@@ -62,7 +79,8 @@ final class ConnectFailures {
                 "no route to host; check that the address is correct and the machine is running";
             case ConnectException refused
             when FailureMessage.of(refused).contains("refused") ->
-                "connection refused; check that the host is running and its SSH server listens on this port";
+                "connection refused; check that the host is running and its SSH server listens on this port, and that no firewall"
+                        + " limits or bans this machine's address";
             case SocketTimeoutException _ ->
                 "connection timed out; check that the address is correct and the firewall allows SSH";
             case UnknownHostException _ ->

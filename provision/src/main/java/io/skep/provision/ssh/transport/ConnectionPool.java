@@ -1,5 +1,6 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
@@ -34,16 +35,40 @@ public final class ConnectionPool implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Returns an empty pool for the same host. It shares this pool's lock, which also guards the connector. */
-    public ConnectionPool separate() {
-        return new ConnectionPool(connector, lock);
+    /**
+     * Returns a pool with a new connection to the same host. It shares this pool's lock, which also guards the
+     * connector.
+     */
+    public ConnectionPool openSeparate() throws RemoteException, InterruptedException {
+        ConnectionPool separate = new ConnectionPool(connector, lock);
+        lock.lockInterruptibly();
+        try {
+            separate.useForCommands(connector.openAlongside());
+            return separate;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Says that the host is about to reboot. One without a limit on new connections is then polled every second. */
+    public void expectReboot(boolean mayLimitConnections) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (mayLimitConnections) {
+                connector.pace().expectBoot();
+            } else {
+                connector.pace().expectBootWithoutLimiter(Duration.ofSeconds(1), Duration.ofMinutes(2));
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
      * Returns the connection for commands. If none is alive, opens one and waits up to {@code timeout} for the host.
      */
     public SshLink commandLink(Duration timeout) throws RemoteException, InterruptedException {
-        return commandLink(timeout, _ -> {});
+        return commandLink(timeout, PauseNotices::show);
     }
 
     /** Returns the connection for commands, and passes the reason to {@code onWait} while the host is unreachable. */
@@ -103,7 +128,9 @@ public final class ConnectionPool implements AutoCloseable {
                     return link;
                 }
             }
-            SshLink link = connector.open(timeout, _ -> {});
+            SshLink link = commandLink.filter(SshLink::isAlive).isPresent()
+                    ? connector.openAlongside()
+                    : connector.open(timeout, PauseNotices::show);
             streamLinks.add(link);
             link.slots().acquire();
             return link;

@@ -1,7 +1,9 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.pace.Reception;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
@@ -127,9 +129,15 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
         };
         boolean retryable = e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
         String message = "cannot reach " + describeRoute() + ": " + reason;
-        return e.getReason() == OpenFailException.Reason.CONNECT_FAILED
-                ? new NoAnswerException(message, e)
-                : new RemoteException(message, retryable, e);
+        if (e.getReason() != OpenFailException.Reason.CONNECT_FAILED) {
+            return new RemoteException(message, retryable, e);
+        }
+        // The protocol has one code for every failure to connect, and servers add the system's text.
+        boolean isRefused = String.valueOf(e.getMessage()).contains("refused");
+        NoAnswerException failure = new NoAnswerException(message, e);
+        return isRefused && Reception.ofRefusal(endpoint.address()).isLockOut()
+                ? new LockedOutException(failure)
+                : failure;
     }
 
     private static String describeHost(String name, Endpoint endpoint) {

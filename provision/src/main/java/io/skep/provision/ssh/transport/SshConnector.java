@@ -1,48 +1,41 @@
 package io.skep.provision.ssh.transport;
 
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.pace.ConnectionPace;
+import io.skep.plans.pace.Patience;
+import io.skep.plans.pace.PauseNotices;
+import io.skep.plans.pace.Reception;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.text.UninterruptibleIo;
 import io.skep.provision.ssh.auth.Authentication;
 import io.skep.provision.ssh.auth.HostKeyCheck;
 import io.skep.provision.ssh.auth.LoginMethods;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import io.skep.provision.ssh.auth.LoginSettingsException;
-import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
-import java.io.FilterInputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javax.net.SocketFactory;
+import java.util.stream.Stream;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 
 /**
  * Opens SSH connections to one host: connects, verifies the host key and logs in. Retries while the host is still
- * booting.
+ * booting, at the pace that a limit on new connections allows.
  */
 public final class SshConnector {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
     /**
      * How long a rejected key is retried on a host that has just booted, and may still be
      * installing its keys.
@@ -64,7 +57,6 @@ public final class SshConnector {
     private static final Duration REJECTION_COOLDOWN = Duration.ofMinutes(1);
     private static final int ATTEMPTS_ON_BUSY_SERVER = 4;
     private static final Duration BUSY_SERVER_DELAY = Duration.ofMillis(400);
-    private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
 
     /** Stays below the five refused connections after which fail2ban bans an address by default. */
     private static final int MAX_REJECTIONS = 3;
@@ -84,6 +76,7 @@ public final class SshConnector {
     private final Config config;
     private final LoginMethods.UserKeys userKeys;
     private final JumpTunnel tunnel;
+    private final ConnectionPace pace;
     /**
      * Present only in {@link #learnHostKey}, where it records the host key instead of verifying it.
      */
@@ -100,13 +93,20 @@ public final class SshConnector {
     private boolean booting;
 
     private Optional<Authentication> authentication = Optional.empty();
+    /** The key type that matched the host's fingerprint, so that later logins take one connection. */
+    private List<String> matchedAlgorithms = List.of();
 
-    public SshConnector(JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys) {
-        this(tunnel, config, userKeys, Optional.empty());
+    public SshConnector(JumpTunnel tunnel, ConnectionPace pace, Config config, LoginMethods.UserKeys userKeys) {
+        this(tunnel, pace, config, userKeys, Optional.empty());
     }
 
     private SshConnector(
-            JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys, Optional<FirstContact> firstContact) {
+            JumpTunnel tunnel,
+            ConnectionPace pace,
+            Config config,
+            LoginMethods.UserKeys userKeys,
+            Optional<FirstContact> firstContact) {
+        this.pace = pace;
         this.firstContact = firstContact;
         this.host = tunnel.host();
         this.endpoint = tunnel.endpoint();
@@ -121,10 +121,15 @@ public final class SshConnector {
      * keys before it installs the user's SSH key.
      */
     public static String learnHostKey(
-            JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys, Duration timeout, Consumer<String> onWait)
+            JumpTunnel tunnel,
+            ConnectionPace pace,
+            Config config,
+            LoginMethods.UserKeys userKeys,
+            Duration timeout,
+            Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         FirstContact contact = new FirstContact();
-        SshConnector connector = new SshConnector(tunnel, config, userKeys, Optional.of(contact));
+        SshConnector connector = new SshConnector(tunnel, pace, config, userKeys, Optional.of(contact));
         connector.booting = true;
         connector.open(timeout, onWait).close();
         return contact.lastKey();
@@ -138,20 +143,39 @@ public final class SshConnector {
      * @param onWait receives the reason once the host has been unreachable for a few seconds
      */
     SshLink open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
-        return open(timeout, onWait, Witness.NONE);
+        if (timeout.isZero()) {
+            return logIn(Duration.ZERO, () -> pace.connect(new Patience.Brief(false), onWait, this::attempt));
+        }
+        try {
+            return logIn(timeout, () -> pace.connect(new Patience.Until(timeout), onWait, this::attempt));
+        } catch (RemoteException failure) {
+            throw failure.retryable() ? gaveUp(failure, timeout) : failure;
+        }
     }
 
-    /**
-     * Opens a connection without waiting for the host to boot. A busy server closes some connections before the login,
-     * so that is tried again.
-     */
+    /** Opens a connection without waiting for the host to boot. */
     SshLink openForRead(Witness witness) throws RemoteException, InterruptedException {
+        Patience patience = new Patience.Brief(witness.knowsEndpoint());
+        return logIn(Duration.ZERO, () -> pace.connect(patience, PauseNotices::show, () -> attemptWhileBusy(witness)));
+    }
+
+    /** Opens one more connection to a host that has an open one. */
+    SshLink openAlongside() throws RemoteException, InterruptedException {
+        return logIn(Duration.ZERO, () -> pace.connect(new Patience.Alongside(), PauseNotices::show, this::attempt));
+    }
+
+    ConnectionPace pace() {
+        return pace;
+    }
+
+    /** A busy server closes some connections before the login, so that is tried again. */
+    private SshLink attemptWhileBusy(Witness witness) throws RemoteException, InterruptedException {
         Backoff retries = RetryPolicy.ofAttempts(ATTEMPTS_ON_BUSY_SERVER, BUSY_SERVER_DELAY)
                 .start();
         while (true) {
             try {
-                return open(Duration.ZERO, _ -> {}, witness);
-            } catch (NoAnswerException failure) {
+                return attempt(witness);
+            } catch (RemoteException failure) {
                 if (!ConnectFailures.wasClosedByServer(failure) || !retries.awaitNext()) {
                     throw failure;
                 }
@@ -159,19 +183,15 @@ public final class SshConnector {
         }
     }
 
-    private SshLink open(Duration timeout, Consumer<String> onWait, Witness witness)
+    /** Repeats a rejected login for as long as that is safe, within {@code timeout}. */
+    private SshLink logIn(Duration timeout, ConnectionPace.Attempt<SshLink> login)
             throws RemoteException, InterruptedException {
-        long start = System.nanoTime();
-        Duration limit = TimeLimits.scale(timeout);
-        long deadline = start + limit.toNanos();
+        long deadline = System.nanoTime() + TimeLimits.scale(timeout).toNanos();
         Optional<Long> loginDeadline = Optional.empty();
-        String reported = "";
-        Duration backoff = INITIAL_BACKOFF;
         throwIfRetryNotAllowed();
         while (true) {
-            try (DebugLog.Call call = DebugLog.start("connect", host, endpoint.address() + ":" + endpoint.port())) {
-                SshLink link = attempt(witness);
-                call.ended("logged in");
+            try {
+                SshLink link = login.run();
                 lastRejection = Optional.empty();
                 rejectedConnections = 0;
                 booting = false;
@@ -183,25 +203,11 @@ public final class SshConnector {
                 long giveUpAt = loginDeadline.orElse(Math.min(deadline, System.nanoTime() + grace.toNanos()));
                 loginDeadline = Optional.of(giveUpAt);
                 throwIfPast(giveUpAt, rejection);
-                backoff = booting && rejectedConnections > 1
-                        ? PENALTY.multipliedBy(Math.max(1, rejection.connections()))
-                        : LOGIN_RETRY_DELAY;
-            } catch (RemoteException e) {
-                if (!e.retryable()) {
-                    throw e;
-                }
-                booting |= !ConnectFailures.isTurnedAway(e);
-                throwIfPast(deadline, timeout.isZero() ? e : gaveUp(e, timeout));
-                String reason = String.valueOf(e.getMessage());
-                if (System.nanoTime() - start >= WAIT_NOTICE_DELAY.toNanos() && !reason.equals(reported)) {
-                    reported = reason;
-                    onWait.accept("note: waiting up to " + limit.toSeconds() + " s for SSH: " + reason);
-                }
+                Thread.sleep(
+                        booting && rejectedConnections > 1
+                                ? PENALTY.multipliedBy(Math.max(1, rejection.connections()))
+                                : LOGIN_RETRY_DELAY);
             }
-            Thread.sleep(backoff);
-            backoff = backoff.multipliedBy(3).dividedBy(2).compareTo(MAX_BACKOFF) < 0
-                    ? backoff.multipliedBy(3).dividedBy(2)
-                    : MAX_BACKOFF;
         }
     }
 
@@ -242,11 +248,26 @@ public final class SshConnector {
         }
     }
 
+    private SshLink attempt() throws RemoteException, InterruptedException {
+        return attempt(Witness.NONE);
+    }
+
+    private SshLink attempt(Witness witness) throws RemoteException, InterruptedException {
+        try (DebugLog.Call call = DebugLog.start("connect", host, endpoint.address() + ":" + endpoint.port())) {
+            SshLink link = offerCredentials(witness);
+            call.ended("logged in");
+            return link;
+        } catch (RemoteException failure) {
+            booting |= failure.retryable() && !ConnectFailures.isTurnedAway(failure);
+            throw failure;
+        }
+    }
+
     /**
      * Tries to log in once. That can take several connections, if the server closes one before
      * every credential has been offered.
      */
-    private SshLink attempt(Witness witness) throws RemoteException, InterruptedException {
+    private SshLink offerCredentials(Witness witness) throws RemoteException, InterruptedException {
         authentication = Optional.empty();
         while (true) {
             try {
@@ -261,20 +282,25 @@ public final class SshConnector {
     }
 
     private SshLink connectWithEachKeyType(Witness witness) throws RemoteException, InterruptedException {
-        List<List<String>> types =
-                endpoint.trust() instanceof HostTrust.Fingerprint ? ALGORITHMS_BY_KEY_TYPE : List.of(List.of());
+        List<List<String>> types = endpoint.trust() instanceof HostTrust.Fingerprint
+                ? Stream.concat(Stream.of(matchedAlgorithms), ALGORITHMS_BY_KEY_TYPE.stream())
+                        .distinct()
+                        .toList()
+                : List.of(List.of());
         Optional<RemoteException> firstFailure = Optional.empty();
         for (List<String> algorithms : types) {
             HostKeyCheck check = new HostKeyCheck(host, endpoint, algorithms);
             try {
-                return connect(check, witness);
+                SshLink link = connect(check, witness);
+                matchedAlgorithms = algorithms;
+                return link;
             } catch (LoginRejectedException rejection) {
                 // The host key was accepted, so trying other key types would change nothing.
                 throw rejection;
             } catch (RemoteException e) {
                 // Try the next key type only once a host key has failed to match. If all fail,
                 // report the first.
-                if (check.rejectionMessage().isEmpty() && firstFailure.isEmpty()) {
+                if ((check.rejectionMessage().isEmpty() && firstFailure.isEmpty()) || LockedOutException.explains(e)) {
                     throw e;
                 }
                 firstFailure = Optional.of(firstFailure.orElse(e));
@@ -297,6 +323,7 @@ public final class SshConnector {
                 .setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
         client.addHostKeyVerifier(firstContact.isPresent() ? firstContact.get() : check);
         Optional<DirectConnection> channel = Optional.empty();
+        Reception reception = Reception.ADMITTED;
         try (wait) {
             if (hop.isPresent()) {
                 channel = Optional.of(tunnel.openChannel(hop.get(), wait));
@@ -317,111 +344,32 @@ public final class SshConnector {
             return new SshLink(client, channel);
         } catch (IOException e) {
             SshLink.closeQuietly(client, channel);
+            reception = Reception.ABSENT;
             if (Thread.interrupted()) {
                 throw new InterruptedException("interrupted while connecting to " + host);
             } else if (wait.isGivenUp()) {
                 throw ConnectFailures.reportedDown(describeRoute());
+            } else if (check.rejectionMessage().isPresent()) {
+                reception = Reception.ADMITTED;
+                throw new LoginSettingsException(check.rejectionMessage().get(), e);
             }
-            throw check.rejectionMessage()
-                    .<RemoteException>map(message -> new LoginSettingsException(message, e))
-                    .orElseGet(() -> ConnectFailures.toRemoteException(describeRoute(), e, sockets.firstBytes()));
+            reception = ConnectFailures.classify(endpoint, e, sockets.firstBytes());
+            RemoteException failure = ConnectFailures.toRemoteException(describeRoute(), e, sockets.firstBytes());
+            throw reception.isLockOut() && failure instanceof NoAnswerException silence
+                    ? new LockedOutException(silence)
+                    : failure;
         } catch (RemoteException e) {
             SshLink.closeQuietly(client, channel);
+            if (hop.isPresent() && channel.isEmpty()) {
+                reception = e instanceof LockedOutException ? Reception.REFUSED : Reception.ABSENT;
+            }
             throw e;
+        } finally {
+            pace.record(reception);
         }
     }
 
     private String describeRoute() {
         return tunnel.describeRoute();
-    }
-
-    /**
-     * Creates the socket of one connection, with TCP_NODELAY, without which a login takes about three times as long. It
-     * keeps the first bytes that arrive, because SSHJ discards what a server sends in place of its greeting.
-     */
-    static final class NoDelaySockets extends SocketFactory implements Closeable {
-
-        private static final int KEPT_BYTES = 32;
-
-        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
-
-        private volatile Optional<Socket> created = Optional.empty();
-
-        @Override
-        public void close() throws IOException {
-            if (created.isPresent()) {
-                created.get().close();
-            }
-        }
-
-        String firstBytes() {
-            return received.toString(StandardCharsets.US_ASCII);
-        }
-
-        @Override
-        public Socket createSocket() throws IOException {
-            Socket socket = new Socket() {
-                @Override
-                public InputStream getInputStream() throws IOException {
-                    return new FilterInputStream(super.getInputStream()) {
-                        // SSHJ reads the greeting byte by byte.
-                        @Override
-                        public int read() throws IOException {
-                            int next = super.read();
-                            if (next >= 0 && received.size() < KEPT_BYTES) {
-                                received.write(next);
-                            }
-                            return next;
-                        }
-
-                        @Override
-                        public int read(byte[] buffer, int offset, int length) throws IOException {
-                            return in.read(buffer, offset, length);
-                        }
-                    };
-                }
-
-                @Override
-                public OutputStream getOutputStream() throws IOException {
-                    return new FilterOutputStream(super.getOutputStream()) {
-                        // Every session writes its own packets. Interrupting a virtual thread that is blocked here
-                        // would close the socket for all of them. If the host is gone, the keepalive ends the wait.
-                        @Override
-                        public void write(byte[] buffer, int offset, int length) throws IOException {
-                            UninterruptibleIo.run(() -> out.write(buffer, offset, length));
-                        }
-                    };
-                }
-            };
-            socket.setTcpNoDelay(true);
-            socket.setKeepAlive(true);
-            created = Optional.of(socket);
-            return socket;
-        }
-
-        @Override
-        public Socket createSocket(String host, int port) {
-            throw unsupported();
-        }
-
-        @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-            throw unsupported();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port) {
-            throw unsupported();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-            throw unsupported();
-        }
-
-        private static UnsupportedOperationException unsupported() {
-            return new UnsupportedOperationException(
-                    "only unconnected sockets are supported, because SSHJ connects them itself");
-        }
     }
 }

@@ -16,7 +16,7 @@ class SshConnectorTest {
     void an_interrupted_write_leaves_the_shared_socket_open() throws Exception {
         byte[] moreThanTheBuffersHold = new byte[8 << 20];
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Socket socket = new SshConnector.NoDelaySockets().createSocket()) {
+                Socket socket = new NoDelaySockets().createSocket()) {
             socket.setSendBufferSize(1 << 16);
             socket.connect(server.getLocalSocketAddress());
             FutureTask<Boolean> write = new FutureTask<>(() -> {

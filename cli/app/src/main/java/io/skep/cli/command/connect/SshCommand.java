@@ -9,6 +9,8 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.pace.SshPort;
+import io.skep.plans.remote.Endpoint;
 import io.skep.provision.ssh.config.SshSyntax;
 import java.io.File;
 import java.io.IOException;
@@ -66,6 +68,13 @@ public final class SshCommand extends ChildCommand {
             command.addAll(remoteCommand);
         }
         out().flush();
+        Optional<Endpoint> direct = Endpoint.fromOutputs(
+                        selected.resourceState().outputs())
+                .filter(endpoint -> endpoint.via().isEmpty());
+        if (direct.isPresent()) {
+            SshPort.of(selected.name(), direct.get().address(), direct.get().port())
+                    .makeRoom();
+        }
         try {
             return new ProcessBuilder(command).inheritIO().start().waitFor();
         } catch (IOException e) {

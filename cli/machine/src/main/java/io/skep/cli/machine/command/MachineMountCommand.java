@@ -34,6 +34,9 @@ public final class MachineMountCommand implements MachineCommand {
                 : MachineInvocation.DEFAULT_MACHINE + ":" + args.getFirst();
         PathArgument remote = PathArgument.parse(invocation, source);
         String mountPoint = args.size() > 1 ? args.getLast() : remote.path();
+        if (!invocation.arguments().bool("unmount")) {
+            remote.makeRoom();
+        }
         int exitCode = invocation.arguments().bool("unmount")
                 ? SshArguments.runInteractively(List.of("fusermount", "-u", mountPoint), "unmount option")
                 : SshArguments.runInteractively(sshfsCommand(remote, mountPoint), "mount feature");

@@ -41,6 +41,8 @@ public final class MachineScpCommand implements MachineCommand {
         }
         PathArgument from = PathArgument.parse(invocation, args.getFirst());
         PathArgument to = PathArgument.parse(invocation, args.getLast());
+        from.makeRoom();
+        to.makeRoom();
         int exitCode = invocation.arguments().bool("delta")
                 ? SshArguments.runInteractively(rsyncCommand(invocation, from, to), "--delta option")
                 : SshArguments.runInteractively(scpCommand(invocation, from, to), "scp feature");

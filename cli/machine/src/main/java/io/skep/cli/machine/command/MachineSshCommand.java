@@ -37,6 +37,7 @@ public final class MachineSshCommand implements MachineCommand {
         command.addAll(SshArguments.combinedOptions(List.of(ssh)));
         command.add(ssh.destination(""));
         command.addAll(invocation.arguments().positional().stream().skip(1).toList());
+        ssh.makeRoom();
         int exitCode = SshArguments.runInteractively(command, "ssh feature");
         if (exitCode != 0) {
             throw MachineError.failed("exit status " + exitCode);

@@ -37,6 +37,12 @@ record PathArgument(Optional<SshArguments> machine, String user, String path) {
                 Optional.of(SshArguments.of(invocation, machine)), at < 0 ? "" : host.substring(0, at), path);
     }
 
+    void makeRoom() throws InterruptedException {
+        if (machine.isPresent()) {
+            machine.get().makeRoom();
+        }
+    }
+
     /** Returns the ssh options that are needed to reach the path's machine. */
     List<String> sshOptions() {
         return SshArguments.combinedOptions(machine.stream().toList());

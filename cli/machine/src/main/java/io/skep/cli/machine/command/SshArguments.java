@@ -7,6 +7,7 @@ import io.skep.cli.machine.host.MachineReader;
 import io.skep.cli.machine.host.TopologyMachines;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.pace.SshPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +25,20 @@ import java.util.stream.Collectors;
  * @param knownHosts the machine's {@code known_hosts} file, or empty if the options already select one
  * @param user the user to log in as, or empty if the options already select one
  * @param host the address, or the host alias that the options define
+ * @param port the port that ssh connects to, or empty behind a jump host
  */
-record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, String user, String host) {
+record SshArguments(
+        List<String> connectionOptions, Optional<Path> knownHosts, String user, String host, Optional<SshPort> port) {
 
     static SshArguments of(MachineInvocation invocation, MachineConfig machine) {
         MachineReader reader = invocation.drivers().reader(machine);
         return reader.sshConfig(machine)
                 .map(file -> new SshArguments(
-                        List.of("-F", file.toString()), Optional.empty(), "", TopologyMachines.sshAlias(machine)))
+                        List.of("-F", file.toString()),
+                        Optional.empty(),
+                        "",
+                        TopologyMachines.sshAlias(machine),
+                        reader.sshPort(machine)))
                 .orElseGet(() -> forDirectAccess(reader.access(machine), new MachineHostKey(invocation, machine)));
     }
 
@@ -44,7 +51,19 @@ record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, S
         if (!access.key().isEmpty()) {
             args.addAll(List.of("-o", "IdentityFile=\"" + access.key() + "\"", "-o", "IdentitiesOnly=yes"));
         }
-        return new SshArguments(List.copyOf(args), Optional.of(hostKey.file()), access.user(), access.address());
+        return new SshArguments(
+                List.copyOf(args),
+                Optional.of(hostKey.file()),
+                access.user(),
+                access.address(),
+                Optional.of(SshPort.of(access.address(), access.address(), access.port())));
+    }
+
+    /** Waits until the machine's limit on new connections, if it has one, has room for that of ssh. */
+    void makeRoom() throws InterruptedException {
+        if (port.isPresent()) {
+            port.get().makeRoom();
+        }
     }
 
     /**

@@ -84,7 +84,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         // A driver that adopts existing hosts also finds hosts that are down, so probe the SSH port.
         boolean running = find(machine)
                 .endpoint()
-                .filter(ssh -> !driver.adopts() || MachineAccess.isPortOpen(ssh.address(), ssh.port()))
+                .filter(ssh -> !driver.adopts() || MachineAccess.isRunning(ssh.address(), ssh.port()))
                 .isPresent();
         return running ? MachineState.RUNNING : MachineState.STOPPED;
     }

@@ -1,8 +1,10 @@
 package io.skep.cli.machine.host;
 
+import io.skep.plans.pace.SshPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 
 /**
  * The connection details of a machine.
@@ -28,6 +30,11 @@ public record MachineAccess(String address, int port, String user, String key, i
     /** Returns the name under which OpenSSH lists this machine in {@code known_hosts}. */
     String knownHostsName() {
         return port == DEFAULT_SSH_PORT ? address : "[" + address + "]:" + port;
+    }
+
+    /** Returns whether the machine behind an SSH port runs, even if it limits new connections. */
+    static boolean isRunning(String address, int sshPort) {
+        return SshPort.of(address, address, sshPort).isMachineUp(Duration.ofMillis(CONNECT_TIMEOUT_MILLIS));
     }
 
     /** Returns whether a TCP port accepts a connection within three seconds. */

@@ -5,15 +5,15 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.HostKeyReplacement;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.pace.SshPort;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -34,7 +34,6 @@ import java.util.stream.Stream;
  */
 public record MachineHostKey(MachineContext context, MachineConfig machine) {
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * Scans and stores the machine's host keys unless they are already known. Waits for a machine that is still
@@ -45,16 +44,15 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             updateAddress(access);
             return;
         }
-        List<String> command =
-                List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
-        CommandResult scan = RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
-                .last(() -> scan(command), result -> !keysIn(result).isEmpty());
-        if (keysIn(scan).isEmpty()) {
+        try {
+            String line = SshPort.of(machine.name(), access.address(), access.port())
+                    .scanKey(BOOT_TIMEOUT, command -> scan(command));
+            context.store().write(file(), line + "\n");
+        } catch (RemoteException e) {
             throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port() + " "
-                    + TimeLimits.within(BOOT_TIMEOUT) + Wording.lastOutput(scan.stderr())
+                    + TimeLimits.within(BOOT_TIMEOUT) + ": " + e.getMessage()
                     + ". Check that the machine is running and that its SSH port is open.");
         }
-        context.store().write(file(), keysIn(scan) + "\n");
     }
 
     /** Stores the public host keys that the machine may present. */
@@ -149,12 +147,5 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             throw MachineError.failed(
                     "You must have a copy of the ssh-keyscan binary locally (package openssh-client)");
         }
-    }
-
-    private static String keysIn(CommandResult scan) {
-        return scan.stdout()
-                .lines()
-                .filter(line -> !line.startsWith("#") && !line.isBlank())
-                .collect(Collectors.joining("\n"));
     }
 }

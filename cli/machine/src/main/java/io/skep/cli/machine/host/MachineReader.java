@@ -1,6 +1,7 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.pace.SshPort;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -26,6 +27,12 @@ public interface MachineReader {
      */
     default Optional<Path> certificateDirectory(MachineConfig machine) {
         return Optional.empty();
+    }
+
+    /** Returns the machine's SSH port, or empty if it is reached through a jump host. */
+    default Optional<SshPort> sshPort(MachineConfig machine) {
+        MachineAccess access = access(machine);
+        return Optional.of(SshPort.of(machine.name(), access.address(), access.port()));
     }
 
     /** Queries the machine's current state. Takes at most as long as a connection attempt. */

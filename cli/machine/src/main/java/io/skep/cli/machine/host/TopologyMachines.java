@@ -10,6 +10,7 @@ import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.pace.SshPort;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.provision.ssh.config.SshSyntax;
@@ -111,11 +112,16 @@ public final class TopologyMachines implements MachineReader {
         return Optional.of(engine(machine).certificateDirectory());
     }
 
+    @Override
+    public Optional<SshPort> sshPort(MachineConfig machine) {
+        return machine.bool(DRIVER_BLOCK, "Jump") ? Optional.empty() : MachineReader.super.sshPort(machine);
+    }
+
     /** Probes the SSH port. A host behind a jump host cannot be probed directly and is assumed to be running. */
     @Override
     public MachineState state(MachineConfig machine) {
         return machine.bool(DRIVER_BLOCK, "Jump")
-                        || MachineAccess.isPortOpen(address(machine), machine.number(DRIVER_BLOCK, "SSHPort"))
+                        || MachineAccess.isRunning(address(machine), machine.number(DRIVER_BLOCK, "SSHPort"))
                 ? MachineState.RUNNING
                 : MachineState.STOPPED;
     }

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps by which a cluster goes on without a silent host. */
+/** The steps by which a cluster goes on without a silent host. A host that only keeps skep out needs none. */
 record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation, Dependents dependents) {
 
     List<NextStep> steps() {
-        if (dependents.isEmpty()) {
+        if (context.isLockedOut(dependents.host())) {
+            return List.of();
+        } else if (dependents.isEmpty()) {
             List<NextStep> steps = new ArrayList<>(leaveDns());
             steps.add(manual("If " + name() + " is lost for good, power it off, remove the block of "
                     + topology.describe(dependents.host())
