@@ -22,6 +22,7 @@ public final class ConnectionPace {
     private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
     private static final Duration TRIAL_PAUSE = Limiter.REFUSING.window;
+    private static final Duration TRIAL_TIME = Duration.ofSeconds(45);
 
     /** One try to reach the server. It calls {@link #record} for each TCP connection. Only a retryable failure is retried. */
     @FunctionalInterface
@@ -99,6 +100,8 @@ public final class ConnectionPace {
             throw lastFailure.get();
         } else if (patience instanceof Patience.Until && delay.isPositive()) {
             pause(min(delay, schedule.gap()), onWait);
+        } else if (patience instanceof Patience.Alongside && delay.isPositive()) {
+            pause(min(delay, RetrySchedule.STEADY_DELAY), onWait);
         }
         String reported = "";
         for (int attempts = 1; ; attempts++) {
@@ -140,7 +143,8 @@ public final class ConnectionPace {
                 }
                 // New firewall rules drop too, and should not stay for longer than they must.
                 boolean mayBeLimiter = last == Reception.REFUSED || suspect.isPresent();
-                yield deservesQuiet && mayBeLimiter ? Optional.of(TRIAL_PAUSE) : Optional.empty();
+                boolean hasTime = clock.instant().isBefore(start.plus(TRIAL_TIME).minus(TRIAL_PAUSE));
+yield deservesQuiet && mayBeLimiter && hasTime ? Optional.of(TRIAL_PAUSE) : Optional.empty();
             }
             case Patience.Until(Duration timeout) -> {
                 if (deservesQuiet && !mayBeBooting && suspect.isPresent()) {

@@ -11,7 +11,7 @@ final class RetrySchedule {
             List.of(Duration.ofMillis(1500), Duration.ofSeconds(3), Duration.ofSeconds(6));
 
     /** ufw counts a refused attempt twice, so a tripped limit lifts once only two of them are within 30 seconds. */
-    private static final Duration STEADY_DELAY = Duration.ofMillis(10_500);
+    static final Duration STEADY_DELAY = Duration.ofMillis(10_500);
 
     /** Every so many attempts, a quiet pause lifts stricter limits, and those that others keep tripped with skep. */
     private static final int REFUSALS_PER_QUIET = 8;
@@ -38,18 +38,24 @@ final class RetrySchedule {
     }
 
     void advance(Reception reception) {
-        boolean isNewSeries = (reception == Reception.ABSENT) != (last == Reception.ABSENT);
         if (reception == Reception.ADMITTED) {
             // A host may admit a login while it shuts down, so only the end of a failure ends the hurry.
             hurriedAttempts = last == Reception.ADMITTED ? hurriedAttempts : 0;
             failures = 0;
-        } else if (hurriedAttempts > 0) {
+        } else if (isPrompt(reception) && hurriedAttempts > 0) {
             hurriedAttempts--;
             failures = 1;
         } else {
-            failures = isNewSeries ? 1 : failures + 1;
+            failures = reception == last || (isPrompt(reception) && isPrompt(last)) ? failures + 1 : 1;
+        }
+        if (reception == Reception.DROPPED && failures >= DROPS_PER_QUIET) {
+            hurriedAttempts = 0;
         }
         last = reception;
+    }
+
+    private static boolean isPrompt(Reception failure) {
+        return failure == Reception.REFUSED || failure == Reception.CLOSED;
     }
 
     /** Returns the time that must pass after the last attempt, whoever makes the next. */
