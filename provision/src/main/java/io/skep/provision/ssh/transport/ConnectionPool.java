@@ -12,19 +12,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Manages the SSH connections to one host. One connection carries commands and is reopened when lost. Streams that must
- * run as commands use additional connections, because a stream may occupy a session slot for a long time.
+ * Manages the SSH connections to one host. One connection carries commands and is reopened when lost. A stream that must
+ * run as a command may occupy a session slot for a long time, so only the first few share that connection.
  */
 public final class ConnectionPool implements AutoCloseable {
 
     /** A failure that comes sooner, such as a refusal, costs nothing to get again. */
     private static final Duration NOTICEABLE_WAIT = Duration.ofSeconds(1);
 
+    /** Streams leave this many of the shared connection's session slots to commands. */
+    private static final int COMMAND_SLOTS = SshLink.MAX_SESSIONS / 2;
+
     private final KnownSilence silence = new KnownSilence();
     private final SshConnector connector;
     private final ReentrantLock lock;
     private final List<SshLink> streamLinks = new ArrayList<>();
     private Optional<SshLink> commandLink = Optional.empty();
+    private boolean mayShare = true;
+    /** The connection for commands, once it has carried a stream. */
+    private Optional<SshLink> sharedLink = Optional.empty();
 
     public ConnectionPool(SshConnector connector) {
         this(connector, new ReentrantLock());
@@ -122,18 +128,44 @@ public final class ConnectionPool implements AutoCloseable {
     SshLink acquireStreamSlot(Duration timeout) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
+            Optional<SshLink> alive = commandLink.filter(SshLink::isAlive);
+            if (mayShare && alive.filter(ConnectionPool::acquireSpareSlot).isPresent()) {
+                sharedLink = alive;
+                return alive.get();
+            }
             streamLinks.removeIf(link -> !link.isAlive());
             for (SshLink link : streamLinks) {
                 if (link.slots().tryAcquire()) {
                     return link;
                 }
             }
-            SshLink link = commandLink.filter(SshLink::isAlive).isPresent()
+            SshLink link = alive.isPresent()
                     ? connector.openAlongside()
                     : connector.open(timeout, PauseNotices::show);
             streamLinks.add(link);
             link.slots().acquire();
             return link;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static boolean acquireSpareSlot(SshLink link) {
+        return link.slots().availablePermits() > COMMAND_SLOTS && link.slots().tryAcquire();
+    }
+
+    /**
+     * Notes that the server allows fewer sessions than assumed. Streams could then keep commands out for good, so they
+     * keep the connection that they share, and the next command opens another.
+     */
+    void noteRefusedSession() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            mayShare = false;
+            if (sharedLink.isPresent() && sharedLink.equals(commandLink)) {
+                streamLinks.add(sharedLink.get());
+                commandLink = Optional.empty();
+            }
         } finally {
             lock.unlock();
         }

@@ -50,6 +50,7 @@ public final class SshSessions {
                 return new SessionSlot(link, session.get());
             } catch (OpenFailException e) {
                 // The server allows fewer sessions than assumed, so wait for one to end.
+                pool.noteRefusedSession();
                 if (!refusals.awaitNext()) {
                     throw new RemoteException(
                             host + " refuses to open another SSH session (" + e.getMessage()
