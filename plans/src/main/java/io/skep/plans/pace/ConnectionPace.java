@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Decides when the next connection to one SSH port may be made. Its retries never trip a limit of five connections in 30
@@ -21,8 +22,6 @@ import java.util.function.Consumer;
 public final class ConnectionPace {
     private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
-    private static final Duration TRIAL_PAUSE = Limiter.REFUSING.window;
-    private static final Duration TRIAL_TIME = Duration.ofSeconds(45);
 
     /** One try to reach the server. It calls {@link #record} for each TCP connection. Only a retryable failure is retried. */
     @FunctionalInterface
@@ -34,6 +33,7 @@ public final class ConnectionPace {
     private final PortHistory history;
     private final InstantSource clock;
     private final RetryPolicy.Sleeper sleeper;
+    private final Consumer<String> onPause;
     private final RetrySchedule schedule = new RetrySchedule();
 
     private Instant lastAttempt = Instant.MIN;
@@ -52,18 +52,21 @@ public final class ConnectionPace {
             int port,
             Optional<Path> directory,
             InstantSource clock,
-            RetryPolicy.Sleeper sleeper) {
+            RetryPolicy.Sleeper sleeper,
+            Consumer<String> onPause) {
         this.host = host;
         // A forwarded port leads to another machine from one day to the next.
         this.history = new PortHistory(directory.filter(_ -> !Reception.isForwarded(address)), address, port, clock);
         this.clock = clock;
         this.sleeper = sleeper;
+        this.onPause = onPause;
     }
 
     /** Returns a pace that shares what it learns with the user's other commands. */
     public static ConnectionPace of(String host, String address, int port) {
         Path directory = HomeDirectory.cacheDirectory(System.getenv()).resolve("connections");
-        return new ConnectionPace(host, address, port, Optional.of(directory), InstantSource.system(), Thread::sleep);
+        return new ConnectionPace(
+                host, address, port, Optional.of(directory), InstantSource.system(), Thread::sleep, PauseNotices::show);
     }
 
     /** Says that the host is about to boot, which empties its limiter. */
@@ -86,11 +89,15 @@ public final class ConnectionPace {
         history.save();
         schedule.hurry(interval, bootTime.dividedBy(interval));
     }
+    /** Repeats an attempt for as long as the patience lasts, and then throws its last failure. */
+    public <T> T connect(Patience patience, Attempt<T> attempt) throws RemoteException, InterruptedException {
+        return connect(patience, _ -> {}, attempt);
+    }
 
     /**
-     * Repeats an attempt for as long as the patience lasts, and then throws its last failure.
+     * Like {@link #connect(Patience, Attempt)}.
      *
-     * @param onWait receives the reason for a long wait
+     * @param onWait receives the reason once a booting host has been unreachable for a few seconds
      */
     public <T> T connect(Patience patience, Consumer<String> onWait, Attempt<T> attempt)
             throws RemoteException, InterruptedException {
@@ -99,13 +106,16 @@ public final class ConnectionPace {
         if (patience instanceof Patience.Brief && delay.isPositive() && lastFailure.isPresent()) {
             throw lastFailure.get();
         } else if (patience instanceof Patience.Until && delay.isPositive()) {
-            pause(min(delay, schedule.gap()), onWait);
+            pause(min(delay, schedule.gap()));
         } else if (patience instanceof Patience.Alongside && delay.isPositive()) {
-            pause(min(delay, RetrySchedule.STEADY_DELAY), onWait);
+            pause(min(delay, RetrySchedule.STEADY_DELAY));
         }
         String reported = "";
         for (int attempts = 1; ; attempts++) {
-            awaitRoom(patience instanceof Patience.Alongside ? TRIAL_PAUSE : Limiter.DROPPING.window, onWait);
+            awaitRoom(
+                    patience instanceof Patience.Alongside(Duration within)
+                            ? within.minus(Duration.between(start, clock.instant()))
+                            : Limiter.DROPPING.window);
             try {
                 return attempt.run();
             } catch (RemoteException failure) {
@@ -122,7 +132,7 @@ public final class ConnectionPace {
                     onWait.accept(
                             "note: waiting up to " + TimeLimits.scale(timeout).toSeconds() + " s for SSH: " + reason);
                 }
-                pause(next, onWait);
+                pause(next);
             }
         }
     }
@@ -136,15 +146,17 @@ public final class ConnectionPace {
                 deservesQuiet && !mayBeBooting && (hasWorked || history.has(Event.WORKED))
                         ? Optional.of(limiter.window)
                         : Optional.empty();
-            case Patience.Alongside _ -> {
-                if (attempts < 3 && suspect.isEmpty() && clock.instant().isBefore(start.plusSeconds(3))) {
+            case Patience.Alongside(Duration within) -> {
+                Duration elapsed = Duration.between(start, clock.instant());
+                if (attempts < 3 && suspect.isEmpty() && elapsed.compareTo(LONG_PAUSE) < 0) {
                     // The SSH server may be restarting.
                     yield Optional.of(Duration.ofSeconds(attempts));
                 }
-                // New firewall rules drop too, and should not stay for longer than they must.
-                boolean mayBeLimiter = last == Reception.REFUSED || suspect.isPresent();
-                boolean hasTime = clock.instant().isBefore(start.plus(TRIAL_TIME).minus(TRIAL_PAUSE));
-yield deservesQuiet && mayBeLimiter && hasTime ? Optional.of(TRIAL_PAUSE) : Optional.empty();
+                // If the full pause does not fit, the shorter one is tried only on suspicion: new firewall rules
+                // drop too, and should not stay for longer than they must.
+                yield Stream.of(limiter.window, suspect.isPresent() ? Limiter.REFUSING.window : limiter.window)
+                        .filter(pause -> deservesQuiet && elapsed.plus(pause).compareTo(within) < 0)
+                        .findFirst();
             }
             case Patience.Until(Duration timeout) -> {
                 if (deservesQuiet && !mayBeBooting && suspect.isPresent()) {
@@ -158,16 +170,16 @@ yield deservesQuiet && mayBeLimiter && hasTime ? Optional.of(TRIAL_PAUSE) : Opti
         };
     }
 
-    private void pause(Duration delay, Consumer<String> onWait) throws InterruptedException {
+    private void pause(Duration delay) throws InterruptedException {
         if (delay.compareTo(Limiter.REFUSING.window) >= 0) {
-            onWait.accept("note: pausing for " + delay.toSeconds() + " s: " + host
+            onPause.accept("note: pausing for " + delay.toSeconds() + " s: " + host
                     + " keeps SSH connections out, as a limit on new connections such as `ufw limit` does");
         }
         sleeper.sleep(delay);
     }
 
     /** Waits until a known limiter has room for one more connection. */
-    void awaitRoom(Duration atMost, Consumer<String> onWait) throws InterruptedException {
+    void awaitRoom(Duration atMost) throws InterruptedException {
         history.load();
         for (Limiter limiter : Limiter.values()) {
             List<Instant> recent = history.times(Event.CONNECTED, limiter.window);
@@ -175,10 +187,10 @@ yield deservesQuiet && mayBeLimiter && hasTime ? Optional.of(TRIAL_PAUSE) : Opti
                 Instant free = recent.get(limiter.share - 1).plus(limiter.window);
                 Duration delay = min(Duration.between(clock.instant(), free), atMost);
                 if (delay.compareTo(LONG_PAUSE) >= 0) {
-                    onWait.accept("note: pausing for " + delay.toSeconds() + " s: " + host
+                    onPause.accept("note: pausing for " + delay.toSeconds() + " s: " + host
                             + " limits new SSH connections, and the last commands have used up the allowance");
                 }
-                sleeper.sleep(delay);
+                sleeper.sleep(delay.isNegative() ? Duration.ZERO : delay);
             }
         }
     }

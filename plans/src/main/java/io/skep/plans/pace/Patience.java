@@ -20,6 +20,16 @@ public sealed interface Patience {
      */
     record Until(Duration timeout) implements Patience {}
 
-    /** Another connection to the host is open. The last attempt begins within 45 seconds, in time to confirm a trial. */
-    record Alongside() implements Patience {}
+    /**
+     * Another connection to the host is open, so the host runs.
+     *
+     * @param within the time by which the last attempt must begin
+     */
+    record Alongside(Duration within) implements Patience {
+        /** Leaves the time to confirm a change that the host undoes after a minute. */
+        public static final Alongside IN_TRIAL = new Alongside(Duration.ofSeconds(45));
+
+        /** Allows for every pause. */
+        public static final Alongside UNHURRIED = new Alongside(Duration.ofMinutes(3));
+    }
 }

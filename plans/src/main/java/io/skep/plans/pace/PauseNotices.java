@@ -2,7 +2,7 @@ package io.skep.plans.pace;
 
 import java.util.function.Consumer;
 
-/** Passes the reason for a long pause to the command line, for connections that no step's progress covers. Thread-safe. */
+/** Passes the reason for a long pause to the command line, whichever read or step is waiting. Thread-safe. */
 public final class PauseNotices {
     private static volatile Consumer<String> sink = _ -> {};
 

@@ -25,7 +25,7 @@ public record SshPort(String address, int port, ConnectionPace pace) {
 
     /** Waits until the server sends its banner. A forwarded port accepts connections before the machine does. */
     public void awaitBanner(Duration timeout) throws RemoteException, InterruptedException {
-        pace.connect(new Patience.Until(timeout), PauseNotices::show, () -> probe(CONNECT_TIMEOUT, true));
+        pace.connect(new Patience.Until(timeout), () -> probe(CONNECT_TIMEOUT, true));
     }
 
     /** Runs {@code ssh-keyscan}. */
@@ -39,7 +39,7 @@ public record SshPort(String address, int port, ConnectionPace pace) {
      * ssh-keyscan} opens a connection for each key type, so it is asked for one at a time.
      */
     public String scanKey(Duration timeout, KeyScan scan) throws RemoteException, InterruptedException {
-        return pace.connect(new Patience.Until(timeout), PauseNotices::show, () -> {
+        return pace.connect(new Patience.Until(timeout), () -> {
             probe(CONNECT_TIMEOUT, true);
             String errors = "";
             for (String type : List.of("ed25519", "ecdsa", "rsa")) {
@@ -61,7 +61,7 @@ public record SshPort(String address, int port, ConnectionPace pace) {
 
     /** Fails unless the port accepts a connection. */
     public void requireOpen() throws RemoteException, InterruptedException {
-        pace.connect(new Patience.Brief(false), PauseNotices::show, () -> probe(CONNECT_TIMEOUT, false));
+        pace.connect(new Patience.Brief(false), () -> probe(CONNECT_TIMEOUT, false));
     }
 
     /** Returns whether the machine runs, without a pause: its port is open, or has worked and now keeps skep out. */
@@ -80,13 +80,13 @@ public record SshPort(String address, int port, ConnectionPace pace) {
     public void makeRoom() throws InterruptedException {
         if (pace.isInDoubt()) {
             try {
-                pace.connect(new Patience.Brief(true), PauseNotices::show, () -> probe(CONNECT_TIMEOUT, true));
+                pace.connect(new Patience.Brief(true), () -> probe(CONNECT_TIMEOUT, true));
             } catch (RemoteException _) {
                 // The program meets the same failure, and reports it.
                 return;
             }
         }
-        pace.awaitRoom(Limiter.DROPPING.window, PauseNotices::show);
+        pace.awaitRoom(Limiter.DROPPING.window);
         pace.recordUnseen();
     }
 

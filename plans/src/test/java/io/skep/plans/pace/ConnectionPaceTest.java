@@ -173,10 +173,20 @@ class ConnectionPaceTest {
 
             for (int trial = 0; trial < 12; trial++) {
                 Duration start = port.clock();
-                port.connect(pace, new Patience.Alongside());
+                port.connect(pace, Patience.Alongside.IN_TRIAL);
                 assertThat(port.clock().minus(start)).isLessThan(ofSeconds(45));
             }
         }
+    }
+
+    @Test
+    void a_second_connection_waits_out_a_limiter_that_drops() throws Exception {
+        GuardedPort port = new GuardedPort(Rule.DROP);
+        ConnectionPace pace = port.command(directory);
+        port.connect(pace, READ);
+        Stream.generate(port::knock).limit(2).forEach(_ -> {});
+
+        assertThat(port.connect(pace, Patience.Alongside.UNHURRIED)).isEqualTo(Reception.ADMITTED);
     }
 
     @Test
@@ -188,7 +198,9 @@ class ConnectionPaceTest {
             file = files.findFirst().orElseThrow();
         }
         Files.writeString(
-                file, "\0\u00ff\nWORKED\nCONNECTED x\nMET_REFUSING_LIMITER 1\n" + "CONNECTED 9223372036854775807\n".repeat(999));
+                file,
+                "\0\u00ff\nWORKED\nCONNECTED x\nMET_REFUSING_LIMITER 1\n"
+                        + "CONNECTED 9223372036854775807\n".repeat(999));
 
         runCommands(port, directory, 1);
         assertThat(port.clock()).isZero();

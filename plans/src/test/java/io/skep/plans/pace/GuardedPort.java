@@ -37,7 +37,8 @@ final class GuardedPort {
 
     /** Returns the pace of a new command. */
     ConnectionPace command(Path directory) {
-        return new ConnectionPace("alpha", "192.0.2.1", 22, Optional.of(directory), () -> now, this::pass);
+        return new ConnectionPace(
+                "alpha", "192.0.2.1", 22, Optional.of(directory), () -> now, this::pass, notices::add);
     }
 
     void pass(Duration time) {
@@ -59,7 +60,7 @@ final class GuardedPort {
     }
 
     Reception connect(ConnectionPace pace, Patience patience) throws RemoteException, InterruptedException {
-        return pace.connect(patience, notices::add, () -> {
+        return pace.connect(patience, () -> {
             attempts++;
             Reception reception = knock();
             pace.record(reception);

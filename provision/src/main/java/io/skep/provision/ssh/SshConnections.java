@@ -57,7 +57,8 @@ public final class SshConnections implements AutoCloseable {
                         endpoint.port(),
                         Optional.empty(),
                         InstantSource.system(),
-                        Thread::sleep));
+                        Thread::sleep,
+                        PauseNotices::show));
     }
 
     SshConnections(
@@ -87,7 +88,7 @@ public final class SshConnections implements AutoCloseable {
      */
     public Connection connect(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        return connect(host, endpoint, timeout, PauseNotices::show);
+        return connect(host, endpoint, timeout, _ -> {});
     }
 
     /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */

@@ -11,6 +11,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.AbandonSwarm;
@@ -175,7 +176,8 @@ public final class SwarmPreflight {
         }
         NextStep forget = NextStep.manual(
                 "If the hosts are lost for good, add -forget-unreachable to remove them from the state. Otherwise, continue.");
-        List<NextStep> nextSteps = new ArrayList<>(List.of(forget));
+        boolean isLockedOut = managers.stream().map(context::observed).anyMatch(Silence::isLockOut);
+        List<NextStep> nextSteps = new ArrayList<>(isLockedOut ? List.of() : List.of(forget));
         nextSteps.addAll(stopped.isEmpty() ? unavailable.nextSteps() : List.of(NextStep.skep("start", "-all")));
         return List.of(Diagnostic.error("No manager can remove the nodes", unavailable.reason() + ".")
                 .with(nextSteps));

@@ -1,6 +1,5 @@
 package io.skep.cli.connection;
 
-import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Looking;
@@ -45,7 +44,7 @@ public final class SshHostConnections implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, PauseNotices::show);
+        return connect(host, outputs, _ -> {});
     }
 
     @Override

@@ -3,9 +3,12 @@ package io.skep.plans.core.diff;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Silence;
 import io.skep.plans.warning.PlanWarnings;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +20,12 @@ public final class UnreachableResources {
             NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
 
     private final Map<Observed.Unreachable, Diagnostic> errorsByCause = new HashMap<>();
+    private final Collection<Observed> observed;
 
+    /** Creates the reporter of a plan with these observations. */
+    public UnreachableResources(Collection<Observed> observed) {
+        this.observed = observed;
+    }
     /**
      * Returns the error for a resource. Resources with the same cause, such as all those of a swarm that has no manager,
      * share the error of the first one, so that the plan shows it once.
@@ -36,9 +44,12 @@ public final class UnreachableResources {
                 address + " is not reachable yet: " + reason + ". This plan assumes that it is as the state has it.");
     }
 
-    private static Diagnostic first(Resource resource, Observed.Unreachable cause) {
+    private Diagnostic first(Resource resource, Observed.Unreachable cause) {
+        NextStep fix = observed.stream().anyMatch(Silence::isLockOut)
+                ? NextStep.manual(LockedOutException.ADVICE)
+                : FIX_CONNECTION;
         return Diagnostic.error(SUMMARY, resource.address() + " (" + resource.location() + "): " + cause.reason() + ".")
-                .with(cause.nextSteps().isEmpty() ? List.of(FIX_CONNECTION) : cause.nextSteps());
+                .with(cause.nextSteps().isEmpty() ? List.of(fix) : cause.nextSteps());
     }
 
     private static Diagnostic consequence(Resource resource, Observed.Unreachable cause) {

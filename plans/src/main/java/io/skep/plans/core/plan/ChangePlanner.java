@@ -74,7 +74,7 @@ final class ChangePlanner {
     /** The unreachable resources that are planned anyway, without an error. */
     private final Set<Address> unrefreshed = new HashSet<>();
 
-    private final UnreachableResources unreachableResources = new UnreachableResources();
+    private final UnreachableResources unreachableResources;
     private final SortedSet<Address> forcedReplacements;
     private final DeferredValues deferredValues;
     private final Map<Address, Entries> plannedOutputs = new HashMap<>();
@@ -92,6 +92,7 @@ final class ChangePlanner {
         this.deferred = Set.copyOf(deferred);
         this.decisions = decisions;
         this.inputs = inputs;
+        this.unreachableResources = new UnreachableResources(inputs.observed().values());
         this.forcedReplacements =
                 AddressMatcher.match(inputs.options().replaces(), "replace", inputs.addresses(), new Diagnostics());
         this.deferredValues = new DeferredValues(inputs.resolver(), this::stableOutputs);

@@ -1,6 +1,6 @@
 package io.skep.provision.ssh.transport;
 
-import io.skep.plans.pace.PauseNotices;
+import io.skep.plans.pace.Patience;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
@@ -49,7 +49,7 @@ public final class ConnectionPool implements AutoCloseable {
         ConnectionPool separate = new ConnectionPool(connector, lock);
         lock.lockInterruptibly();
         try {
-            separate.useForCommands(connector.openAlongside());
+            separate.useForCommands(connector.openAlongside(Patience.Alongside.IN_TRIAL));
             return separate;
         } finally {
             lock.unlock();
@@ -74,7 +74,7 @@ public final class ConnectionPool implements AutoCloseable {
      * Returns the connection for commands. If none is alive, opens one and waits up to {@code timeout} for the host.
      */
     public SshLink commandLink(Duration timeout) throws RemoteException, InterruptedException {
-        return commandLink(timeout, PauseNotices::show);
+        return commandLink(timeout, _ -> {});
     }
 
     /** Returns the connection for commands, and passes the reason to {@code onWait} while the host is unreachable. */
@@ -140,8 +140,8 @@ public final class ConnectionPool implements AutoCloseable {
                 }
             }
             SshLink link = alive.isPresent()
-                    ? connector.openAlongside()
-                    : connector.open(timeout, PauseNotices::show);
+                    ? connector.openAlongside(Patience.Alongside.UNHURRIED)
+                    : connector.open(timeout, _ -> {});
             streamLinks.add(link);
             link.slots().acquire();
             return link;

@@ -3,7 +3,6 @@ package io.skep.provision.ssh.transport;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.pace.ConnectionPace;
 import io.skep.plans.pace.Patience;
-import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.pace.Reception;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -144,7 +143,7 @@ public final class SshConnector {
      */
     SshLink open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         if (timeout.isZero()) {
-            return logIn(Duration.ZERO, () -> pace.connect(new Patience.Brief(false), onWait, this::attempt));
+            return logIn(Duration.ZERO, () -> pace.connect(new Patience.Brief(false), this::attempt));
         }
         try {
             return logIn(timeout, () -> pace.connect(new Patience.Until(timeout), onWait, this::attempt));
@@ -156,12 +155,12 @@ public final class SshConnector {
     /** Opens a connection without waiting for the host to boot. */
     SshLink openForRead(Witness witness) throws RemoteException, InterruptedException {
         Patience patience = new Patience.Brief(witness.knowsEndpoint());
-        return logIn(Duration.ZERO, () -> pace.connect(patience, PauseNotices::show, () -> attemptWhileBusy(witness)));
+        return logIn(Duration.ZERO, () -> pace.connect(patience, () -> attemptWhileBusy(witness)));
     }
 
     /** Opens one more connection to a host that has an open one. */
-    SshLink openAlongside() throws RemoteException, InterruptedException {
-        return logIn(Duration.ZERO, () -> pace.connect(new Patience.Alongside(), PauseNotices::show, this::attempt));
+    SshLink openAlongside(Patience.Alongside patience) throws RemoteException, InterruptedException {
+        return logIn(Duration.ZERO, () -> pace.connect(patience, this::attempt));
     }
 
     ConnectionPace pace() {

@@ -42,10 +42,13 @@ class ConnectionLimitTest {
         try {
             skep.succeed("apply", "-auto-approve");
             cluster.lab().exec("alpha", "sh", "-ec", LIMIT);
-            Skep newRunner = cluster.skep(Map.of("XDG_CACHE_HOME", root.resolve("other").toString()));
+            Skep newRunner =
+                    cluster.skep(Map.of("XDG_CACHE_HOME", root.resolve("other").toString()));
             String ssh = cluster.directory().resolve(".skep/ssh_config").toString();
             for (int login = 0; login < 7; login++) {
-                new ProcessBuilder("ssh", "-n", "-q", "-F", ssh, "alpha", "true").start().waitFor();
+                new ProcessBuilder("ssh", "-n", "-q", "-F", ssh, "alpha", "true")
+                        .start()
+                        .waitFor();
             }
 
             var plan = newRunner.run("plan", "-detailed-exitcode");
@@ -57,7 +60,7 @@ class ConnectionLimitTest {
                 assertThat(skep.run(command).text())
                         .as(command)
                         .containsIgnoringWhitespaces("The machine runs, but keeps SSH connections out")
-                        .doesNotContain("-lost", "swarm restore");
+                        .doesNotContain("-lost", "lost for good", "swarm restore");
             }
         } finally {
             cluster.lab().removeAll();
