@@ -1,5 +1,6 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.pace.Patience;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
@@ -11,19 +12,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Manages the SSH connections to one host. One connection carries commands and is reopened when lost. Streams that must
- * run as commands use additional connections, because a stream may occupy a session slot for a long time.
+ * Manages the SSH connections to one host. One connection carries commands and is reopened when lost. A stream that must
+ * run as a command may occupy a session slot for a long time, so only the first few share that connection.
  */
 public final class ConnectionPool implements AutoCloseable {
 
     /** A failure that comes sooner, such as a refusal, costs nothing to get again. */
     private static final Duration NOTICEABLE_WAIT = Duration.ofSeconds(1);
 
+    /** Streams leave this many of the shared connection's session slots to commands. */
+    private static final int COMMAND_SLOTS = SshLink.MAX_SESSIONS / 2;
+
     private final KnownSilence silence = new KnownSilence();
     private final SshConnector connector;
     private final ReentrantLock lock;
     private final List<SshLink> streamLinks = new ArrayList<>();
     private Optional<SshLink> commandLink = Optional.empty();
+    private boolean mayShare = true;
+    /** The connection for commands, once it has carried a stream. */
+    private Optional<SshLink> sharedLink = Optional.empty();
 
     public ConnectionPool(SshConnector connector) {
         this(connector, new ReentrantLock());
@@ -34,9 +41,33 @@ public final class ConnectionPool implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Returns an empty pool for the same host. It shares this pool's lock, which also guards the connector. */
-    public ConnectionPool separate() {
-        return new ConnectionPool(connector, lock);
+    /**
+     * Returns a pool with a new connection to the same host. It shares this pool's lock, which also guards the
+     * connector.
+     */
+    public ConnectionPool openSeparate() throws RemoteException, InterruptedException {
+        ConnectionPool separate = new ConnectionPool(connector, lock);
+        lock.lockInterruptibly();
+        try {
+            separate.useForCommands(connector.openAlongside(Patience.Alongside.IN_TRIAL));
+            return separate;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Says that the host is about to reboot. One without a limit on new connections is then polled every second. */
+    public void expectReboot(boolean mayLimitConnections) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (mayLimitConnections) {
+                connector.pace().expectBoot();
+            } else {
+                connector.pace().expectBootWithoutLimiter(Duration.ofSeconds(1), Duration.ofMinutes(2));
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -97,16 +128,44 @@ public final class ConnectionPool implements AutoCloseable {
     SshLink acquireStreamSlot(Duration timeout) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
+            Optional<SshLink> alive = commandLink.filter(SshLink::isAlive);
+            if (mayShare && alive.filter(ConnectionPool::acquireSpareSlot).isPresent()) {
+                sharedLink = alive;
+                return alive.get();
+            }
             streamLinks.removeIf(link -> !link.isAlive());
             for (SshLink link : streamLinks) {
                 if (link.slots().tryAcquire()) {
                     return link;
                 }
             }
-            SshLink link = connector.open(timeout, _ -> {});
+            SshLink link = alive.isPresent()
+                    ? connector.openAlongside(Patience.Alongside.UNHURRIED)
+                    : connector.open(timeout, _ -> {});
             streamLinks.add(link);
             link.slots().acquire();
             return link;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static boolean acquireSpareSlot(SshLink link) {
+        return link.slots().availablePermits() > COMMAND_SLOTS && link.slots().tryAcquire();
+    }
+
+    /**
+     * Notes that the server allows fewer sessions than assumed. Streams could then keep commands out for good, so they
+     * keep the connection that they share, and the next command opens another.
+     */
+    void noteRefusedSession() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            mayShare = false;
+            if (sharedLink.isPresent() && sharedLink.equals(commandLink)) {
+                streamLinks.add(sharedLink.get());
+                commandLink = Optional.empty();
+            }
         } finally {
             lock.unlock();
         }
