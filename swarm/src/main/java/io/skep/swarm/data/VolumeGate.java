@@ -17,6 +17,7 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.model.NodeDocument;
@@ -29,7 +30,6 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class VolumeGate {
 
-    private static final Duration STOP_MARGIN = Duration.ofSeconds(30);
+    /** Covers the default grace period. Tasks with a longer one have ended before this begins. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
 
     private final ApplyContext context;
     private final List<String> names;
@@ -150,17 +151,19 @@ final class VolumeGate {
     @RequiresEffect(Effect.InterruptsUsers.class)
     void close(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
         label(Optional.empty(), names);
-        Duration grace = Duration.ofSeconds(10);
         for (SwarmService service : services) {
-
-            grace = Collections.max(List.of(grace, service.template().stopGracePeriod()));
             if (!service.mode().isJob()) {
                 Managers.execute(
                         context, manager -> manager.updateService(service.id(), spec -> requeue(service, spec)));
             }
         }
         for (VolumeCopy copy : copies) {
-            copy.stopTasks(context, grace.plus(STOP_MARGIN));
+            Address node = copy.host().node();
+            Optional<String> nodeId = NodeDocument.storedId(context, node);
+            if (nodeId.isPresent()) {
+                GracePeriods.stopUsers(context, node, nodeId.get(), copy.name());
+            }
+            copy.stopTasks(context, STOP_TIMEOUT);
         }
     }
 

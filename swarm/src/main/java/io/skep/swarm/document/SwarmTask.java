@@ -142,6 +142,28 @@ public record SwarmTask(JsonNode json) {
         return shouldRun() && Set.of("assigned", "accepted").contains(state());
     }
 
+    /** Returns whether the task has been told to stop, still runs, and has a long grace period to do so. */
+    public boolean isStoppingSlowly() {
+        return isRunning()
+                && isUnwanted()
+                && TaskTemplate.isLongGracePeriod(template().stopGracePeriod());
+    }
+
+    /** Returns whether the task has a node and is wanted, but has no running container yet. */
+    public boolean isAboutToStart() {
+        return !isUnwanted()
+                && Set.of("assigned", "accepted", "preparing", "ready").contains(state());
+    }
+
+    /** Returns the task's name for messages, such as {@code redis.2}, given the name of its service. */
+    public String nameIn(String service) {
+        return slotNumber() > 0 ? service + "." + slotNumber() : service;
+    }
+
+    public Optional<Instant> updatedAt() {
+        return time(json.path("UpdatedAt"));
+    }
+
     public Optional<Instant> createdAt() {
         return time(json.path("CreatedAt"));
     }

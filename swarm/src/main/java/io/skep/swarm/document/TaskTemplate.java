@@ -10,6 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What a service's tasks are created from, which is also the spec of each task. A missing field is empty or zero. */
 public record TaskTemplate(JsonNode json) {
+    private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
+
     /** A mount. {@code fileSystem} is the option {@code type} of a volume's driver. */
     public record Mount(String type, String source, boolean readOnly, String driver, String fileSystem) {}
 
@@ -43,7 +45,12 @@ public record TaskTemplate(JsonNode json) {
     }
 
     public Duration stopGracePeriod() {
-        return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(0));
+        return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(DEFAULT_GRACE_PERIOD.toNanos()));
+    }
+
+    /** Returns whether a grace period is longer than the default, which is all that an engine gives a task when it shuts down. */
+    public static boolean isLongGracePeriod(Duration period) {
+        return period.compareTo(DEFAULT_GRACE_PERIOD) > 0;
     }
 
     public List<Mount> mounts() {

@@ -55,6 +55,7 @@ public final class FakeTaskContainers {
         summary.putArray("Names").add("/" + service + "." + task.slot() + "." + task.id());
         summary.putObject("Labels")
                 .put("com.docker.swarm.service.name", service)
+                .put("com.docker.swarm.node.id", task.nodeId())
                 .put("com.docker.swarm.task.id", task.id());
         ArrayNode mounts = summary.putArray("Mounts");
         anonymousVolumes

@@ -3,12 +3,16 @@ package io.skep.swarm.impact;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.ServerSurvey;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.TaskTemplate;
+import io.skep.swarm.impact.ServiceImpact.LongGracePeriod;
 import io.skep.swarm.node.drain.TaskSurvey;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Constraint;
@@ -73,6 +77,33 @@ public final class PlannedSwarm {
         return node.before().isPresent()
                 && (node.hostDestroyed()
                         || context.effects().interrupts(node.address().host()));
+    }
+
+    /**
+     * Returns what becomes of a service's long grace period. A rolling update or a new constraint leaves the tasks to the swarm, so no
+     * step waits for them or cuts them short.
+     *
+     * @param interrupted the nodes that go out of service under the service's tasks
+     */
+    Optional<LongGracePeriod> longGracePeriod(
+            ServiceSpec service, List<TaskStop> stops, List<PlannedNode> interrupted) {
+        boolean losesNodes = stops.contains(TaskStop.RESCHEDULE);
+        boolean matters =
+                losesNodes || stops.contains(TaskStop.PAUSE) || stops.stream().anyMatch(TaskStop::removesService);
+        return service.stopGracePeriod()
+                .known()
+                .filter(period -> matters && TaskTemplate.isLongGracePeriod(period))
+                .map(period -> new LongGracePeriod(
+                        period, losesNodes && interrupted.stream().anyMatch(this::killsTasks)));
+    }
+
+    /** Returns whether a node's engine goes down, and no step of the node stops its tasks first. */
+    private boolean killsTasks(PlannedNode node) {
+        PlanEffects effects = context.effects();
+        Address host = node.address().host();
+        return (effects.has(host, Effect.EngineDown.class) || effects.has(host, Effect.DeletesMachine.class))
+                && !effects.has(node.address(), Effect.DrainsNode.class)
+                && !effects.has(node.address(), Effect.InterruptsNode.class);
     }
 
     /**

@@ -130,7 +130,8 @@ final class ServiceForecast {
                 List.copyOf(stranded),
                 destroyedHosts,
                 isUnplaceable(effects),
-                rollouts());
+                rollouts(),
+                swarm.longGracePeriod(before, effects, interrupted()));
     }
 
     private int rollouts() {

@@ -6,7 +6,9 @@ import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param unplaceable whether the nodes cannot run all of the service's tasks after the apply
  * @param rollouts how many rolling updates replace its tasks. A replaced network takes two: one attaches the service to
  *     the new network, and one detaches it from the old one, so that any two tasks always share a network.
+ * @param gracePeriod present if the plan may wait long for the tasks, or may not give them their time
  */
 public record ServiceImpact(
         Address service,
@@ -32,7 +35,15 @@ public record ServiceImpact(
         List<String> leftBehind,
         List<Address> destroyedHosts,
         boolean unplaceable,
-        int rollouts) {
+        int rollouts,
+        Optional<LongGracePeriod> gracePeriod) {
+
+    /**
+     * A {@code stop_grace_period} above the default that matters to the plan.
+     *
+     * @param cutShort whether the plan may kill a task before the period ends. If not, a step waits for the tasks.
+     */
+    public record LongGracePeriod(Duration length, boolean cutShort) {}
 
     /** Precedes the path of an anonymous volume in {@link #leftBehind}. No volume's name has a space, and a bind source starts with a slash. */
     static final String ANONYMOUS = "the anonymous volume at ";
@@ -66,7 +77,18 @@ public record ServiceImpact(
                         Values.texts(
                                 destroyedHosts.stream().map(Address::toString).toList()))
                 .with("unplaceable", Values.bool(unplaceable))
-                .with("rollouts", rollouts > 1 ? Values.number(rollouts) : Value.NOTHING);
+                .with("rollouts", rollouts > 1 ? Values.number(rollouts) : Value.NOTHING)
+                .with(
+                        "grace_seconds",
+                        gracePeriod
+                                .<Value>map(
+                                        period -> Values.number(period.length().toSeconds()))
+                                .orElse(Value.NOTHING))
+                .with(
+                        "grace_cut_short",
+                        gracePeriod
+                                .<Value>map(period -> Values.bool(period.cutShort()))
+                                .orElse(Value.NOTHING));
     }
 
     /** The stored form, as {@link #toStored} writes it. */
@@ -79,7 +101,9 @@ public record ServiceImpact(
             List<String> leftBehind,
             List<String> destroyedHosts,
             boolean unplaceable,
-            @Default("1") int rollouts) {
+            @Default("1") int rollouts,
+            Optional<Long> graceSeconds,
+            boolean graceCutShort) {
 
         ServiceImpact toImpact() {
             return new ServiceImpact(
@@ -93,7 +117,8 @@ public record ServiceImpact(
                     leftBehind,
                     destroyedHosts.stream().map(Address::parse).toList(),
                     unplaceable,
-                    rollouts);
+                    rollouts,
+                    graceSeconds.map(seconds -> new LongGracePeriod(Duration.ofSeconds(seconds), graceCutShort)));
         }
     }
 

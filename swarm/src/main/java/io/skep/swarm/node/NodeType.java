@@ -46,6 +46,7 @@ import io.skep.swarm.node.drain.DrainManually;
 import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.node.drain.RestoreAvailability;
 import io.skep.swarm.node.drain.SnapshotServices;
+import io.skep.swarm.node.drain.StopSlowTasks;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.AwaitNode;
 import io.skep.swarm.node.membership.CheckQuorum;
@@ -365,6 +366,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
                 Map.entry("SpareNode", CheckQuorum.class),
                 Map.entry("AwaitNode", AwaitNode.class),
                 Map.entry("VacateNode", DrainManually.class),
+                Map.entry("StopSlowTasks", StopSlowTasks.class),
                 Map.entry("ActivateNode", ActivateNode.class),
                 Map.entry("RestoreAvailability", RestoreAvailability.class),
                 Map.entry("CheckRestarted", CheckRestarted.class),

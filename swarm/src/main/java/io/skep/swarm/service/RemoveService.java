@@ -11,22 +11,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.Managers;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
 public record RemoveService(Address address) implements ObjectStep {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public String title() {
@@ -51,12 +44,7 @@ public record RemoveService(Address address) implements ObjectStep {
         }
         Optional<String> id = Managers.execute(context, manager -> remove(manager, context));
         if (id.isPresent()) {
-            context.poll(
-                    TIMEOUT,
-                    "Tasks of the removed service " + dockerName() + " did not stop",
-                    () -> Managers.executeOnce(context, manager -> activeTasks(manager, id.get())),
-                    List::isEmpty,
-                    SwarmTask::describe);
+            GracePeriods.awaitRemoval(context, dockerName(), id.get());
         }
         return Entries.NONE;
     }
@@ -73,22 +61,5 @@ public record RemoveService(Address address) implements ObjectStep {
             manager.delete(ApiPath.to("/services", id.get()));
         }
         return id;
-    }
-
-    private List<SwarmTask> activeTasks(EngineApi manager, String id) throws RemoteException, InterruptedException {
-        // The engine rejects a filter on a service that was removed, so the tasks are found by the prefix of their
-        // names.
-        List<SwarmTask> tasks = SwarmTask.matching(manager, Map.of("name", List.of(dockerName() + "."))).stream()
-                .filter(task -> task.serviceId().equals(id) && !task.hasEnded())
-                .toList();
-        if (tasks.isEmpty()) {
-            return tasks;
-        }
-        // The swarm lists the tasks of a node that is down as running until the node returns.
-        Set<String> liveNodes = manager.nodes().stream()
-                .filter(node -> !node.isDown())
-                .map(NodeView::id)
-                .collect(Collectors.toSet());
-        return tasks.stream().filter(task -> liveNodes.contains(task.nodeId())).toList();
     }
 }

@@ -13,9 +13,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainManually;
+import io.skep.swarm.node.drain.StopSlowTasks;
 import io.skep.swarm.node.membership.AwaitNode;
 import io.skep.swarm.node.membership.CheckQuorum;
 import io.skep.swarm.node.model.ManualDrain;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Chooses the steps of {@code skep stop} and {@code skep start}.
@@ -38,23 +41,31 @@ public record PowerChoice(AppliedCluster cluster, Topology topology) {
         List<PowerHost> powerOffs =
                 hosts.stream().map(host -> powerStep(host, offState)).toList();
         SwarmMembers members = SwarmMembers.read(cluster.view(), hosts);
-        return ChosenSteps.ofEach(
-                powerOffs.stream().map(powerOff -> stopSteps(powerOff, members)).toList());
+        List<List<Step>> sequences = new ArrayList<>();
+        for (PowerHost powerOff : powerOffs) {
+            sequences.add(stopSteps(powerOff, members));
+        }
+        return ChosenSteps.ofEach(sequences);
     }
 
-    private List<Step> stopSteps(PowerHost powerOff, SwarmMembers members) {
+    private List<Step> stopSteps(PowerHost powerOff, SwarmMembers members)
+            throws RemoteException, InterruptedException {
         Address host = powerOff.address();
+        Optional<NodeView> entry = members.find(host);
+        if (entry.isEmpty()) {
+            return List.of(powerOff);
+        }
         DrainChoice drains = new DrainChoice(cluster, topology);
         List<Step> steps = new ArrayList<>();
-        members.find(host).ifPresent(entry -> {
-            if (!drains.hasSettledOn("drain", host, entry)) {
-                steps.addAll(drains.drainSteps(
-                        DrainManually.of(host.node(), drains.surge(), /* force= */ false, DrainManually.STOP)));
-            }
-            if (entry.isManager()) {
-                steps.add(new CheckQuorum(host.node()));
-            }
-        });
+        if (!drains.hasSettledOn("drain", host, entry.get())) {
+            steps.addAll(drains.drainSteps(
+                    DrainManually.of(host.node(), drains.surge(), /* force= */ false, DrainManually.STOP)));
+        } else if (members.hasSlowTasks(entry.get())) {
+            steps.add(new StopSlowTasks(host.node()));
+        }
+        if (entry.get().isManager()) {
+            steps.add(new CheckQuorum(host.node()));
+        }
         steps.add(powerOff);
         return steps;
     }

@@ -32,6 +32,7 @@ import io.skep.swarm.node.NodeOutage;
 import io.skep.swarm.node.drain.CheckRestarted;
 import io.skep.swarm.node.drain.DrainManually;
 import io.skep.swarm.node.drain.RestoreAvailability;
+import io.skep.swarm.node.drain.StopSlowTasks;
 import io.skep.swarm.node.membership.AwaitNode;
 import io.skep.swarm.node.membership.CheckQuorum;
 import io.skep.swarm.node.membership.FenceNode;
@@ -41,6 +42,7 @@ import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -62,11 +64,12 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
         } catch (RemoteException noManager) {
             return restartWithoutSwarm(hosts, noManager);
         }
-        ChosenSteps chosen = ChosenSteps.ofEach(hosts.stream()
-                .map(host -> members.find(host)
-                        .map(entry -> nodeSteps(host.node(), entry, members.swarmSize() == 1))
-                        .orElseGet(() -> hostSteps(host)))
-                .toList());
+        List<List<Step>> sequences = new ArrayList<>();
+        for (Address host : hosts) {
+            Optional<NodeView> entry = members.find(host);
+            sequences.add(entry.isPresent() ? nodeSteps(host.node(), entry.get(), members) : hostSteps(host));
+        }
+        ChosenSteps chosen = ChosenSteps.ofEach(sequences);
         return force ? chosen.exemptFrom(Exemption.MISSING_TASKS) : chosen;
     }
 
@@ -111,7 +114,10 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
     }
 
     /** The tasks of a swarm's only node cannot move, so that node is not drained. */
-    private List<Step> nodeSteps(Address node, NodeView entry, boolean isOnlyNode) {
+    private List<Step> nodeSteps(Address node, NodeView entry, SwarmMembers members)
+            throws RemoteException, InterruptedException {
+        boolean isOnlyNode = members.swarmSize() == 1;
+        boolean mayPause = isOnlyNode && members.hasSlowTasks(entry);
         String availability = availabilityAfter(node, entry);
         boolean staysDrained = availability.equals(DRAIN);
         boolean locks = entry.isManager() && isAutolocked();
@@ -123,6 +129,8 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
             boolean isDrained = entry.availability().equals(DRAIN);
             steps.add(DrainManually.of(
                     node, new DrainChoice(cluster, topology).surge(), force || isDrained, DrainManually.RESTART));
+        } else if (mayPause) {
+            steps.add(new StopSlowTasks(node));
         }
         if (entry.isManager()) {
             steps.add(new CheckQuorum(node));
@@ -130,7 +138,7 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
         steps.addAll(rebootSteps(node.host()));
         steps.addAll(ENGINE_STEPS.checks(node));
         steps.add(locks ? new UnlockNode(node) : new AwaitNode(node));
-        if (!staysDrained && !(isOnlyNode && availability.equals(entry.availability()))) {
+        if (!staysDrained && (!isOnlyNode || mayPause || !availability.equals(entry.availability()))) {
             steps.add(new RestoreAvailability(node, availability));
         }
         steps.addAll(outage.afterReturn(

@@ -4,7 +4,9 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.Collection;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Some hosts' entries in the managers' list of nodes. A host outside the swarm has none. */
-record SwarmMembers(Map<Address, NodeView> entries, int swarmSize) {
+record SwarmMembers(Map<Address, NodeView> entries, int swarmSize, Optional<EngineReader> manager) {
 
     /** Reads the list, unless none of the hosts can be a node. Fails if no manager responds. */
     static SwarmMembers read(ReadContext context, Collection<Address> hosts)
@@ -28,11 +30,16 @@ record SwarmMembers(Map<Address, NodeView> entries, int swarmSize) {
 
         Map<Address, NodeView> entries = new HashMap<>();
         nodes.forEach(node -> Optional.ofNullable(hostsById.get(node.id())).ifPresent(host -> entries.put(host, node)));
-        return new SwarmMembers(entries, nodes.size());
+        return new SwarmMembers(entries, nodes.size(), manager.map(Managers.SearchResult.Reached::engine));
     }
 
     Optional<NodeView> find(Address host) {
         return Optional.ofNullable(entries.get(host));
+    }
+
+    /** Returns whether a node may have a task whose grace period its engine's shutdown would cut short. */
+    boolean hasSlowTasks(NodeView entry) throws RemoteException, InterruptedException {
+        return manager.isPresent() && GracePeriods.hasSlowTasks(manager.get(), entry.id());
     }
 
     NodeView require(Address host) {

@@ -118,6 +118,8 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
         List<String> to = hostsOf(started, after);
         String tasks = Wording.count(ended.size(), "task");
         String where = " on " + Wording.list(from, MAX_NAMES);
+        String stillRunning = stillRunning(service, ended);
+        String stopped = stillRunning.isEmpty() ? " stopped" : " told to stop";
         Happening event;
         String details;
         if (after.service(service).isEmpty()) {
@@ -125,16 +127,30 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
             details = " was removed, with " + tasks + where;
         } else if (started.isEmpty()) {
             event = Happening.STOPPED;
-            details = ": " + tasks + " stopped" + where;
+            details = ": " + tasks + stopped + where;
         } else if (to.containsAll(from)) {
             event = Happening.RESTARTED;
             details = ": " + tasks + " restarted" + where + repeats(service, ended);
         } else {
             event = Happening.MOVED;
-            details = ": " + tasks + " stopped" + where + ", and " + started.size() + " started on "
+            details = ": " + tasks + stopped + where + ", and " + started.size() + " started on "
                     + Wording.list(to, MAX_NAMES) + repeats(service, ended);
         }
-        return new RunFinding(verdict, Thing.SERVICE, service, event, from, "service " + service + details);
+        return new RunFinding(
+                verdict, Thing.SERVICE, service, event, from, "service " + service + details + stillRunning);
+    }
+
+    /** A release does not wait for the old tasks, so those with a long grace period may outlast it. */
+    private String stillRunning(String service, List<SwarmTask> ended) {
+        Set<String> ids = ended.stream().map(SwarmTask::id).collect(Collectors.toSet());
+        long count = after.tasksOf(service).stream()
+                .filter(task -> ids.contains(task.id()) && task.isStoppingSlowly())
+                .filter(task ->
+                        after.node(task.nodeId()).filter(NodeView::isReady).isPresent())
+                .count();
+        return count == 0
+                ? ""
+                : "; " + Wording.count(count, "old task") + " still running within the stop_grace_period";
     }
 
     /** Says how often the tasks were replaced, if a successor has itself been stopped again. The swarm's task history tells. */

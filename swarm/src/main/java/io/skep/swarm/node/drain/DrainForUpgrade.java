@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Drains a node whose engine is about to be changed, and waits until its tasks run elsewhere. A manager is drained only
+ * Drains a node whose engine is about to be changed, and waits until its tasks have ended and run elsewhere. A manager is drained only
  * if the other managers have a quorum without it. Services that may surge start their extra tasks before the node's
  * tasks are stopped. If no other node can run the extra tasks, the step fails without draining.
  *
@@ -69,6 +70,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
             // If skep were stopped after a drain, every service would stay down until the next apply.
             context.progress("warning: " + address.label()
                     + " is the only node, so it is not drained. Its tasks stop with its engine");
+            GracePeriods.stopSlowTasks(context, address, id);
             return Entries.NONE;
         }
         List<String> losses = TaskEvacuation.losses(context, id);
@@ -82,6 +84,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
                 .evacuate(context, id, PreDrainSnapshot.required(context, address))
                 .forEach(service -> context.progress("warning: service " + service.describe() + " until "
                         + address.label() + " is back, because no other node can run its tasks"));
+        GracePeriods.finishDrain(context, address, id);
         if (entry.get().isManager()) {
             // Check again, because another manager may have become unreachable during the drain.
             Quorum.awaitQuorumWithout(context, address.label(), id);

@@ -11,6 +11,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Drains a node at the user's request and waits until its tasks run elsewhere. If a service's tasks cannot be scheduled
+ * Drains a node at the user's request and waits until its tasks have ended and run elsewhere. If a service's tasks cannot be scheduled
  * on another node, the step restores the node's availability and fails, unless the user passed {@code -force}. The
  * drain is stored in the node's outputs, so that a plan can explain why the node is drained.
  *
@@ -101,6 +102,11 @@ public record DrainManually(
         }
         unschedulable.forEach(service -> context.progress(
                 "warning: service " + service.describe() + " while " + address.label() + " is drained"));
+        if (command.equals(DRAIN)) {
+            GracePeriods.awaitDrain(context, address, id);
+        } else {
+            GracePeriods.finishDrain(context, address, id);
+        }
         return command.equals(RESTART)
                 ? Entries.NONE
                 : PreDrainSnapshot.cleared().overlaidWith(ManualDrain.at(context.now(), command.equals(STOP)));

@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
@@ -52,12 +53,15 @@ public record DrainNode(Address address) implements ClusterStep {
         }
         boolean drained = Managers.execute(context, manager -> drain(manager, id.get()));
         if (drained) {
+            GracePeriods.awaitDrain(context, address, id.get());
             context.poll(
                     DRAIN_TIMEOUT,
                     address.label() + ": the node's tasks did not stop",
                     () -> Managers.executeOnce(context, manager -> activeTasks(manager, id.get())),
                     List::isEmpty,
                     SwarmTask::describe);
+        } else {
+            GracePeriods.stopSlowTasks(context, address, id.get());
         }
         return Entries.NONE;
     }

@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
@@ -44,6 +45,12 @@ public record ApplyNodeSettings(
         return "Set the labels and availability of " + address.label();
     }
 
+    /** A drain waits for the node's tasks, which may take long. */
+    @Override
+    public boolean isInterruptible() {
+        return NodeSpec.of(spec).isDrained();
+    }
+
     @Override
     public List<Effect> effects(PlanContext context) {
         boolean drains = !(context.change(address) instanceof Change.Replace)
@@ -67,6 +74,10 @@ public record ApplyNodeSettings(
                 () -> Managers.executeOnce(context, manager -> manager.node(id)),
                 node -> isSilent(context, id) || (node.isReady() && (!isManager || node.isReachable())),
                 NodeView::describe);
+        if (context.declaredEffects().stream().anyMatch(Effect.DrainsNode.class::isInstance)
+                && entry.availability().equals("drain")) {
+            GracePeriods.awaitDrain(context, address, id);
+        }
         return NodeDocument.outputs(entry).overlaidWith(ManualDrain.reset(context.outputs(address)));
     }
 

@@ -14,6 +14,7 @@ import io.skep.swarm.document.OneShot;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.grace.GraceWait;
 import io.skep.swarm.manager.ManagerPoll;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
@@ -125,7 +126,12 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         RolloutMonitor monitor = new RolloutMonitor(
                 dockerName(), values, previouslyFailedTasks(snapshot, desired), context.now(), context::progress);
         inFirstRun.ifPresent(_ -> monitor.requireStableFor(OneShot.WATCH_PERIOD));
+        GraceWait oldTasks = new GraceWait(context);
         while (true) {
+            if (snapshot.runningTasks().size() < snapshot.desiredCount()
+                    && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
+                monitor.restartTimeLimits(context.now());
+            }
             Optional<SwarmTask> succeeded = FirstRun.succeededTask(snapshot);
             if (inFirstRun.isPresent() && succeeded.isPresent()) {
                 FirstRun.complete(context, inFirstRun.get(), succeeded.get());

@@ -106,6 +106,12 @@ final class RolloutMonitor {
         stabilityPeriod = period;
     }
 
+    /** Starts the time limits over, because an old task is within its grace period, and may hold what a new one needs. */
+    void restartTimeLimits(Instant now) {
+        lastProgress = now;
+        unschedulableSince.replaceAll((_, _) -> now);
+    }
+
     /** Evaluates the next snapshot, taken at {@code now}. */
     RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
         snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));

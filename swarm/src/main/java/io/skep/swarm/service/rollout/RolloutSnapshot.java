@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param desiredCount the desired number of tasks
  * @param tasks the tasks created for the current spec, or those of a job's latest run
  * @param outdated the number of tasks with an earlier spec that are still running during an update
+ * @param stopping the tasks that an update has told to stop, and that are using a long grace period
  * @param updateState the state of the rolling update, or an empty string if there is none
  * @param updateMessage the swarm's status message for that update
  * @param hostnames the hosts' names by node ID
@@ -31,6 +32,7 @@ record RolloutSnapshot(
         long desiredCount,
         List<SwarmTask> tasks,
         long outdated,
+        List<SwarmTask> stopping,
         String updateState,
         String updateMessage,
         Map<String, String> hostnames) {
@@ -54,21 +56,25 @@ record RolloutSnapshot(
         List<SwarmTask> current =
                 spec.mode().isJob() ? JobRun.read(manager, service).tasks() : SwarmTask.upToDate(manager, id);
         boolean updating = Set.of("updating", "paused").contains(service.updateState());
+        List<SwarmTask> all = updating || service.updateState().equals("rollback_started")
+                ? SwarmTask.ofService(manager, id)
+                : List.of();
+        Set<String> updated = current.stream().map(SwarmTask::id).collect(Collectors.toSet());
+        long outdated = all.stream()
+                .filter(task -> updating && task.runsAsDesired() && !updated.contains(task.id()))
+                .count();
+        List<SwarmTask> stopping = all.stream()
+                .filter(SwarmTask::isStoppingSlowly)
+                .filter(task -> nodes.stream().anyMatch(node -> node.id().equals(task.nodeId()) && !node.isDown()))
+                .toList();
         return new RolloutSnapshot(
                 OneShot.hasCompleted(service) ? 0 : desiredCount,
                 current,
-                updating ? countOutdated(manager, id, current) : 0,
+                outdated,
+                stopping,
                 service.updateState(),
                 service.updateMessage(),
                 hostnames);
-    }
-
-    private static long countOutdated(EngineReader manager, String id, List<SwarmTask> current)
-            throws RemoteException, InterruptedException {
-        Set<String> updated = current.stream().map(SwarmTask::id).collect(Collectors.toSet());
-        return SwarmTask.ofService(manager, id).stream()
-                .filter(task -> task.runsAsDesired() && !updated.contains(task.id()))
-                .count();
     }
 
     /** Returns the tasks that are running and are meant to keep running. */

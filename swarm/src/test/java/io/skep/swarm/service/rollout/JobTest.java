@@ -85,7 +85,7 @@ class JobTest {
 
     private static RolloutSnapshot snapshot(String state) {
         SwarmTask task = RolloutMonitorTest.task("t1", 1, state, "complete", "");
-        return new RolloutSnapshot(1, List.of(task), 0, "", "", Map.of("n1", "a"));
+        return new RolloutSnapshot(1, List.of(task), 0, List.of(), "", "", Map.of("n1", "a"));
     }
 
     private List<Step> create(Entries spec) {

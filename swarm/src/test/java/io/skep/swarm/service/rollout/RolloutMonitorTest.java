@@ -233,7 +233,7 @@ class RolloutMonitorTest {
 
     @Test
     void a_stuck_update_counts_new_and_old_tasks_separately() {
-        RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, "paused", "said so", Map.of());
+        RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, List.of(), "paused", "said so", Map.of());
         assertThat(monitor(Set.of()).evaluate(stuck, START).toString())
                 .contains("0 of 2 updated tasks are running, plus 2 of the previous version");
     }
@@ -244,11 +244,11 @@ class RolloutMonitorTest {
     }
 
     private static RolloutSnapshot snapshot(long desired, SwarmTask... tasks) {
-        return new RolloutSnapshot(desired, List.of(tasks), 0, "", "", Map.of("n1", "charlie"));
+        return new RolloutSnapshot(desired, List.of(tasks), 0, List.of(), "", "", Map.of("n1", "charlie"));
     }
 
     private static RolloutSnapshot updateSnapshot(String state, SwarmTask... tasks) {
-        return new RolloutSnapshot(1, List.of(tasks), 0, state, "said so", Map.of("n1", "charlie"));
+        return new RolloutSnapshot(1, List.of(tasks), 0, List.of(), state, "said so", Map.of("n1", "charlie"));
     }
 
     private static SwarmTask runningTask(String id, int slot) {

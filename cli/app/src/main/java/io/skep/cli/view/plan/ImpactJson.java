@@ -182,7 +182,14 @@ public final class ImpactJson {
                 .with("attributes", service.attributes())
                 .withEach("effects", service.effects(), TaskStop::key)
                 .with("managed", service.managed())
-                .withIf(service.rollouts() > 1, "rollouts", service.rollouts());
+                .withIf(service.rollouts() > 1, "rollouts", service.rollouts())
+                .withIf(
+                        service.gracePeriod().isPresent(),
+                        "grace_period",
+                        service.gracePeriod()
+                                .map(period -> JsonWriter.object()
+                                        .with("seconds", period.length().toSeconds())
+                                        .with("cut_short", period.cutShort())));
     }
 
     private static JsonWriter.Fields leftBehind(ServiceImpact service) {

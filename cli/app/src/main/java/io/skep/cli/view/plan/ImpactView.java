@@ -18,13 +18,16 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.warning.EngineWarnings;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.data.VolumeWriters;
+import io.skep.swarm.document.Durations;
 import io.skep.swarm.impact.ServiceImpact;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -147,6 +150,10 @@ public final class ImpactView {
                 Topic.warning(
                         "Snapshots that the next backup removes, because keep is shorter", data.doomedSnapshots()),
                 Topic.plain("Services that may restart or stop", services(impact.services())),
+                Topic.plain("Services whose tasks skep waits for", gracePeriods(impact, /* cutShort= */ false)),
+                Topic.warning(
+                        "Services whose tasks may be killed before their grace period ends",
+                        gracePeriods(impact, /* cutShort= */ true)),
                 Topic.warning("Services with tasks that no node can run", addresses(impact.unplaceable(), "")),
                 Topic.warning(
                         "Services whose data may be corrupted",
@@ -278,6 +285,24 @@ public final class ImpactView {
         return byNote.entrySet().stream()
                 .flatMap(entry -> addresses(entry.getValue(), entry.getKey()).stream())
                 .toList();
+    }
+
+    private static List<Item> gracePeriods(PlanImpact impact, boolean cutShort) {
+        Map<Duration, List<Address>> byLength = new TreeMap<>(Comparator.reverseOrder());
+        impact.services()
+                .forEach(service -> service.gracePeriod()
+                        .filter(period -> period.cutShort() == cutShort)
+                        .ifPresent(period -> byLength.computeIfAbsent(period.length(), _ -> new ArrayList<>())
+                                .add(service.service())));
+        List<Item> items = new ArrayList<>();
+        byLength.forEach((length, services) -> {
+            String period = Durations.format(length.toNanos());
+            String note = cutShort
+                    ? "stop_grace_period is " + period + "; run skep drain first to wait for them"
+                    : "up to " + period + " each time, their stop_grace_period";
+            items.addAll(addresses(services, note));
+        });
+        return items;
     }
 
     private static String note(ServiceImpact service) {
