@@ -54,7 +54,7 @@ public final class FakeEngine implements Connection {
     private final FakeMember member;
     private final FakeImages images;
     private final FakeContainers containers;
-    private final FakeTaskContainers tasks = new FakeTaskContainers(this);
+    private final FakeTaskContainers tasks;
     private final FakeRoutes routes;
     private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
@@ -94,6 +94,7 @@ public final class FakeEngine implements Connection {
         this.images = new FakeImages(changed -> swarms.save(this, FakeSwarms.IMAGES_PREFIX, changed::toJson));
         this.containers =
                 new FakeContainers(changed -> swarms.save(this, FakeSwarms.CONTAINERS_PREFIX, changed::toJson));
+        this.tasks = new FakeTaskContainers(this, swarms.shutdowns());
         this.routes = new FakeRoutes(this, swarms);
         swarms.restore(this, member);
     }
@@ -160,6 +161,7 @@ public final class FakeEngine implements Connection {
 
     /** Stops the engine's tasks, as a reboot does. */
     public void stopTasks() {
+        tasks.noteKilled();
         Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.stopTasksOn(member.nodeId()));
     }
 

@@ -65,7 +65,7 @@ final class FakeOrchestrator {
         for (ObjectNode task : store.tasksOf(serviceId)) {
             tasks.settle(task);
             if (violatesConstraints(service, placement, task, updatedNodes)) {
-                tasks.setStatus(task, "rejected", "assigned node no longer meets constraints");
+                tasks.reject(task, "assigned node no longer meets constraints");
             }
         }
         if (ServiceMode.of(service.path("Spec")).isJob()) {

@@ -90,14 +90,8 @@ final class FakeRoutes {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
         }
         FakeSwarm swarm = engine.swarm();
-        // The container of a task is not simulated, so derive its state from the task.
-        if (swarm != null && path.matches("/containers/ctask\\w+/json")) {
-            boolean running = swarm.objects("tasks").stream()
-                    .map(SwarmTask::new)
-                    .anyMatch(task -> path.contains("/" + task.containerId() + "/") && task.isRunning());
-            ObjectNode container = EngineJson.object();
-            container.putObject("State").put("Running", running);
-            return FakeResponse.ok(container);
+        if (swarm != null && path.matches("/containers/ctask\\w+/(json|kill)")) {
+            return engine.tasks().handle(path);
         }
         if (asks29 && swarm != null && method.equals("GET") && path.startsWith("/networks/")) {
             String id = path.substring("/networks/".length());
@@ -252,6 +246,7 @@ final class FakeRoutes {
                     "You are attempting to leave the swarm on a node that is participating as a manager. "
                             + "Use `--force` to suppress this message.");
         }
+        engine.tasks().noteKilled();
         member.leave();
         return FakeResponse.empty();
     }

@@ -33,7 +33,7 @@ public final class FakeSwarm {
     private final FakeRaft raft;
 
     /** Creates a swarm from the body of an init request and a store with its objects. */
-    FakeSwarm(String key, ObjectNode init, FakeStore store, Runnable save) {
+    FakeSwarm(String key, ObjectNode init, FakeStore store, FakeShutdowns shutdowns, Runnable save) {
         this.key = key;
         this.id = init.path("ID").asString(key);
         this.cluster = new FakeCluster(id, init, save);
@@ -41,7 +41,7 @@ public final class FakeSwarm {
 
         this.volumes = new FakeVolumes(store);
         this.logs = new FakeLogs(store);
-        this.tasks = new FakeTasks(store, logs, engines, cluster::taskHistoryLimit);
+        this.tasks = new FakeTasks(store, logs, engines, shutdowns, cluster::taskHistoryLimit);
         this.orchestrator = new FakeOrchestrator(store, tasks);
         this.networks = new FakeNetworks(store, init);
         this.raft = new FakeRaft(store, engines);
@@ -385,6 +385,7 @@ public final class FakeSwarm {
                     .filter(service -> service.has("JobStatus"))
                     .forEach(job -> store.save("services", FakeJobs.markDue(job)));
         }
+        tasks.endShutdowns();
         orchestrator.reconcile(nodesChanged);
     }
 
@@ -402,6 +403,11 @@ public final class FakeSwarm {
                                 "nodes",
                                 nodeId,
                                 node -> node.withObject("/Description").setAll(description))));
+    }
+
+    /** Sends a task's container its stop signal, without the swarm's knowledge. */
+    synchronized void signal(String taskId) {
+        store.findById("tasks", taskId).ifPresent(tasks::signal);
     }
 
     /** Stops the tasks on a node whose engine restarts. */

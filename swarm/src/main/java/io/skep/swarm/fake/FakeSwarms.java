@@ -30,6 +30,7 @@ public final class FakeSwarms {
     private final SimulationStore storage;
     private final SortedMap<String, String> saved;
     private final Map<String, FakeSwarm> byId = new ConcurrentSkipListMap<>();
+    private final FakeShutdowns shutdowns = new FakeShutdowns();
     private int lastId;
     private volatile boolean hasHardware = true;
 
@@ -58,6 +59,11 @@ public final class FakeSwarms {
      */
     public void omitHardware() {
         hasHardware = false;
+    }
+
+    /** Returns what decides how long the tasks of this simulation take to stop. */
+    public FakeShutdowns shutdowns() {
+        return shutdowns;
     }
 
     boolean hasHardware() {
@@ -90,7 +96,7 @@ public final class FakeSwarms {
 
     private FakeSwarm newSwarm(String id, ObjectNode init, SortedMap<String, String> objects) {
         FakeStore store = new FakeStore(objects, storage, SWARM_PREFIX + id);
-        return new FakeSwarm(id, init, store, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
+        return new FakeSwarm(id, init, store, shutdowns, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 
     /** Returns the swarm that accepts a token. Copies of a swarm share their tokens, so the address decides. */

@@ -10,12 +10,14 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The containers of one fake engine's tasks. They are derived from the swarm's tasks, so they can only be read. */
+/** The containers of one fake engine's tasks. They are derived from the swarm's tasks. */
 public final class FakeTaskContainers {
     private final FakeEngine engine;
+    private final FakeShutdowns shutdowns;
     private volatile Function<String, Map<String, String>> anonymousVolumes = _ -> Map.of();
 
-    FakeTaskContainers(FakeEngine engine) {
+    FakeTaskContainers(FakeEngine engine, FakeShutdowns shutdowns) {
+        this.shutdowns = shutdowns;
         this.engine = engine;
     }
 
@@ -34,20 +36,36 @@ public final class FakeTaskContainers {
 
     /** Returns the running containers as {@code GET /containers/json} lists them. */
     List<ObjectNode> summaries() {
-        List<SwarmTask> running = running();
-        if (running.isEmpty()) {
-            return List.of();
-        }
-        List<SwarmService> services =
-                objects("services").stream().map(SwarmService::new).toList();
-        return running.stream()
-                .flatMap(task -> services.stream()
-                        .filter(service -> service.id().equals(task.serviceId()))
-                        .map(service -> toSummary(task, service.name())))
-                .toList();
+        return withContainers().stream().map(this::toSummary).toList();
     }
 
-    private ObjectNode toSummary(SwarmTask task, String service) {
+    /** Handles a request that inspects a task's container, or sends it a signal. */
+    FakeResponse handle(String path) {
+        Optional<SwarmTask> task = withContainers().stream()
+                .filter(running -> path.contains("/" + running.containerId() + "/"))
+                .findFirst();
+        if (path.endsWith("/json")) {
+            ObjectNode container = EngineJson.object();
+            container.putObject("State").put("Running", task.isPresent());
+            return FakeResponse.ok(container);
+        }
+        task.ifPresent(running -> Optional.ofNullable(engine.swarm()).ifPresent(swarm -> swarm.signal(running.id())));
+        return task.isPresent() ? FakeResponse.empty() : FakeResponse.error(409, "container is not running");
+    }
+
+    /** Notes that the containers end without a grace period. What a host that is out of reach runs is not known, so it is left out. */
+    public void noteKilled() {
+        if (!engine.silenced()) {
+            shutdowns.kill(engine.name(), withContainers());
+        }
+    }
+
+    private List<SwarmTask> withContainers() {
+        return shutdowns.withContainers(engine.member().nodeId(), running());
+    }
+
+    private ObjectNode toSummary(SwarmTask task) {
+        String service = FakeTasks.serviceNameOf(task.json());
         ObjectNode summary = EngineJson.object()
                 .put("Id", task.containerId())
                 .put("State", "running")

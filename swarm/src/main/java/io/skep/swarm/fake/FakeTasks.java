@@ -55,13 +55,15 @@ final class FakeTasks {
     private final FakeStore store;
     private final FakeLogs logs;
     private final Map<String, FakeEngine> engines;
+    private final FakeShutdowns shutdowns;
     private final LongSupplier historyLimit;
     private final Map<String, String> stateByImage = new HashMap<>();
     private final Map<String, String> crashOutputByImage = new HashMap<>();
     private final Set<String> waiting = new HashSet<>();
     private String preferredNodeId = "";
 
-    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines, LongSupplier historyLimit) {
+    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines, FakeShutdowns shutdowns, LongSupplier historyLimit) {
+this.shutdowns = shutdowns;
         this.engines = engines;
         this.logs = logs;
         this.store = store;
@@ -179,11 +181,36 @@ final class FakeTasks {
     void settle(ObjectNode task) {
         if (occupiesNode(task) && store.findById("nodes", nodeOf(task)).isEmpty()) {
             setStatus(task, "orphaned", "");
-        } else if (!isWanted(task) && !hasEnded(task) && (awaitsNode(task) || isReady(nodeOf(task)))) {
+        } else if (!isWanted(task) && !hasEnded(task) && (awaitsNode(task) || isReady(nodeOf(task))) && !shutdowns.signal(new SwarmTask(task))) {
             setStatus(task, "shutdown", "");
         }
         if (hasEnded(task) && desiredState(task).equals("remove")) {
             store.remove("tasks", FakeStore.idOf(task));
+        }
+    }
+
+    /** Lists a task as rejected at once, however long its container takes to stop. */
+    void reject(ObjectNode task, String reason) {
+        shutdowns.signal(new SwarmTask(task));
+        setStatus(task, "rejected", reason);
+    }
+
+    /** Makes a task's program exit by itself, as soon as it has finished its work. */
+    void signal(ObjectNode task) {
+        if (isRunning(task) && !shutdowns.signal(new SwarmTask(task))) {
+            setStatus(task, "complete", "");
+        }
+    }
+
+    /** Ends the tasks that have had their time to stop. A node that is down cannot report that. */
+    void endShutdowns() {
+        for (SwarmTask finished : shutdowns.finished()) {
+            if (isReady(finished.nodeId())) {
+                store.findById("tasks", finished.id())
+                        .filter(FakeTasks::isRunning)
+                        .ifPresent(task -> setStatus(task, isWanted(task) ? "complete" : "shutdown", ""));
+                shutdowns.forget(finished);
+            }
         }
     }
 
@@ -305,6 +332,11 @@ final class FakeTasks {
 
     static String serviceOf(JsonNode task) {
         return task.path("ServiceID").asString("");
+    }
+
+    /** Returns the name of a task's service, which the task may outlive. */
+    static String serviceNameOf(JsonNode task) {
+        return task.path(NAME_PREFIX).asString("").replaceFirst("\\.$", "");
     }
 
     static int slotOf(JsonNode task) {

@@ -87,14 +87,12 @@ public final class PlannedSwarm {
      */
     Optional<LongGracePeriod> longGracePeriod(
             ServiceSpec service, List<TaskStop> stops, List<PlannedNode> interrupted) {
-        boolean losesNodes = stops.contains(TaskStop.RESCHEDULE);
-        boolean matters =
-                losesNodes || stops.contains(TaskStop.PAUSE) || stops.stream().anyMatch(TaskStop::removesService);
+        boolean matters = stops.stream().anyMatch(stop -> stop == TaskStop.RESCHEDULE || stop == TaskStop.PAUSE || stop.removesService());
         return service.stopGracePeriod()
                 .known()
                 .filter(period -> matters && TaskTemplate.isLongGracePeriod(period))
                 .map(period -> new LongGracePeriod(
-                        period, losesNodes && interrupted.stream().anyMatch(this::killsTasks)));
+                        period, interrupted.stream().anyMatch(this::killsTasks)));
     }
 
     /** Returns whether a node's engine goes down, and no step of the node stops its tasks first. */

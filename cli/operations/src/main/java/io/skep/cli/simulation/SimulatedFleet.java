@@ -1,5 +1,6 @@
 package io.skep.cli.simulation;
 
+import io.skep.swarm.fake.FakeShutdowns;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Hosts;
@@ -130,6 +131,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /** Makes the hosts stand in for machines of unknown hardware: every architecture and reservation fits them. */
     public void omitHardware() {
         swarms.omitHardware();
+    }
+
+    /** Returns what decides how long tasks take to stop. */
+    public FakeShutdowns shutdowns() {
+        return swarms.shutdowns();
     }
 
     /** Returns the names of the existing hosts, in creation order. */
@@ -359,6 +365,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         unreachableHosts.remove(machine.number());
         store.remove(COMPUTER_KEY_PREFIX + machine.number());
         if (host != null) {
+            host.engine().tasks().noteKilled();
             host.engine().silence();
             swarms.forget(host.engine());
         }

@@ -1,5 +1,7 @@
 package io.skep.cli.contract;
 
+import java.time.Instant;
+import java.time.Duration;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
@@ -18,6 +20,7 @@ class SimulatedSwarmContractTest extends SwarmContract {
     private static final class SimulatedHosts implements ContractHosts {
         private final FakeSwarms swarms = new FakeSwarms();
         private final Map<String, FakeEngine> engines = new HashMap<>();
+        private Instant now = Instant.EPOCH;
 
         @Override
         public boolean areSimulated() {
@@ -37,6 +40,7 @@ class SimulatedSwarmContractTest extends SwarmContract {
         @Override
         public void describeImages() {
             FakeSwarm swarm = Objects.requireNonNull(connection("a").swarm());
+            swarms.shutdowns().takeUpTo(Duration.ofDays(1), () -> now);
             swarm.keepsRunning(TaskProgram.SLEEP.image());
             swarm.finishes(TaskProgram.SUCCEED.image());
             swarm.crashes(TaskProgram.FAIL.image(), "");
@@ -58,8 +62,10 @@ class SimulatedSwarmContractTest extends SwarmContract {
             connection(host).restart();
         }
 
-        /** Each request is a round of the simulated swarm, so there is nothing to wait for. */
+        /** Each request is a round of the simulated swarm, so only a task that is stopping needs time. */
         @Override
-        public void pause() {}
+        public void pause() {
+now = now.plusMillis(500);
+}
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 public abstract class SwarmContract
         implements SchedulingContract,
                 EvictionContract,
+                ShutdownContract,
                 UpdateContract,
                 JobContract,
                 ErrorContract,

@@ -118,6 +118,7 @@ public final class SimulationHarness implements AutoCloseable {
                 TEMP_DIRECTORY.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
         this.dataDirectory = directory.resolve(".skep");
         this.world = SimulatedWorld.inMemory(dataDirectory, clock, new RequestInterceptor());
+        world.shutdowns().takeUpTo(Duration.ofMinutes(7), clock::now);
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
         this.quorums = new QuorumMonitor(world);

@@ -298,7 +298,7 @@ public final class ImpactView {
         byLength.forEach((length, services) -> {
             String period = Durations.format(length.toNanos());
             String note = cutShort
-                    ? "stop_grace_period is " + period + "; run skep drain first to wait for them"
+                    ? "stop_grace_period is " + period
                     : "up to " + period + " each time, their stop_grace_period";
             items.addAll(addresses(services, note));
         });

@@ -304,6 +304,7 @@ public record TopologyShape(
     private String renderService(String name, String size, Platform platform) {
         List<String> lines = new ArrayList<>(List.of(
                 "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
+        lines.add(render("stop_grace_period = \"%s\"", "grace"));
         lines.add(render("keep_image = %s", "keep_image"));
         lines.add(render("constraints = [\"%s\"]", "where-" + name));
         for (String source : mounts(name)) {

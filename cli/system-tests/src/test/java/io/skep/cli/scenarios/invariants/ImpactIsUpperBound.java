@@ -186,6 +186,7 @@ public final class ImpactIsUpperBound implements Invariant {
             if (node != null
                     && service != null
                     && task.at("/Status/State").asString("").equals("running")
+                    && !new SwarmTask(task).isStoppingSlowly()
                     && node.at("/Status/State").asString("").equals("ready")) {
                 tasks.put(
                         service.path("ID").asString("") + "/" + task.path("ID").asString(""),

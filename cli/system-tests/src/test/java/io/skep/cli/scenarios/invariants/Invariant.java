@@ -52,6 +52,7 @@ public interface Invariant {
                 new LossesGoLast(),
                 new WorkGoesOn(),
                 new ReturnDoesNoHarm(),
+                new GracePeriodsKept(),
                 new ShortViewHidesNothing(),
                 new HostsWithinImpact(),
                 new NoPendingEditApplied(),

@@ -147,6 +147,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_while_tasks_take_time_to_stop() throws Exception {
+        runSeries(new Series("graceful", GraceScenarios::scenario, Math.ceilDiv(RUNS, 8)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }
