@@ -1,7 +1,6 @@
 package io.skep.swarm.fake;
 
 import io.skep.plans.remote.RemoteStream;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.HttpHead;

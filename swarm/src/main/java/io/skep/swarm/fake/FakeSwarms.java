@@ -96,7 +96,8 @@ public final class FakeSwarms {
 
     private FakeSwarm newSwarm(String id, ObjectNode init, SortedMap<String, String> objects) {
         FakeStore store = new FakeStore(objects, storage, SWARM_PREFIX + id);
-        return new FakeSwarm(id, init, store, shutdowns, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
+        return new FakeSwarm(
+                id, init, store, shutdowns, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 
     /** Returns the swarm that accepts a token. Copies of a swarm share their tokens, so the address decides. */

@@ -1,6 +1,5 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;

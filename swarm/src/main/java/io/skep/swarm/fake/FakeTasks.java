@@ -62,8 +62,13 @@ final class FakeTasks {
     private final Set<String> waiting = new HashSet<>();
     private String preferredNodeId = "";
 
-    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines, FakeShutdowns shutdowns, LongSupplier historyLimit) {
-this.shutdowns = shutdowns;
+    FakeTasks(
+            FakeStore store,
+            FakeLogs logs,
+            Map<String, FakeEngine> engines,
+            FakeShutdowns shutdowns,
+            LongSupplier historyLimit) {
+        this.shutdowns = shutdowns;
         this.engines = engines;
         this.logs = logs;
         this.store = store;
@@ -181,7 +186,10 @@ this.shutdowns = shutdowns;
     void settle(ObjectNode task) {
         if (occupiesNode(task) && store.findById("nodes", nodeOf(task)).isEmpty()) {
             setStatus(task, "orphaned", "");
-        } else if (!isWanted(task) && !hasEnded(task) && (awaitsNode(task) || isReady(nodeOf(task))) && !shutdowns.signal(new SwarmTask(task))) {
+        } else if (!isWanted(task)
+                && !hasEnded(task)
+                && (awaitsNode(task) || isReady(nodeOf(task)))
+                && !shutdowns.signal(new SwarmTask(task))) {
             setStatus(task, "shutdown", "");
         }
         if (hasEnded(task) && desiredState(task).equals("remove")) {

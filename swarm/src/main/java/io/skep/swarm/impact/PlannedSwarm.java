@@ -87,12 +87,12 @@ public final class PlannedSwarm {
      */
     Optional<LongGracePeriod> longGracePeriod(
             ServiceSpec service, List<TaskStop> stops, List<PlannedNode> interrupted) {
-        boolean matters = stops.stream().anyMatch(stop -> stop == TaskStop.RESCHEDULE || stop == TaskStop.PAUSE || stop.removesService());
+        boolean matters = stops.stream()
+                .anyMatch(stop -> stop == TaskStop.RESCHEDULE || stop == TaskStop.PAUSE || stop.removesService());
         return service.stopGracePeriod()
                 .known()
                 .filter(period -> matters && TaskTemplate.isLongGracePeriod(period))
-                .map(period -> new LongGracePeriod(
-                        period, interrupted.stream().anyMatch(this::killsTasks)));
+                .map(period -> new LongGracePeriod(period, interrupted.stream().anyMatch(this::killsTasks)));
     }
 
     /** Returns whether a node's engine goes down, and no step of the node stops its tasks first. */

@@ -146,7 +146,7 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
         long count = after.tasksOf(service).stream()
                 .filter(task -> ids.contains(task.id()) && task.isStoppingSlowly())
                 .filter(task ->
-                        after.node(task.nodeId()).filter(NodeView::isReady).isPresent())
+                        after.node(task.nodeId()).filter(NodeView::isDown).isEmpty())
                 .count();
         return count == 0
                 ? ""

@@ -1,6 +1,5 @@
 package io.skep.cli.simulation;
 
-import io.skep.swarm.fake.FakeShutdowns;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Hosts;
@@ -19,6 +18,7 @@ import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeEngine;
+import io.skep.swarm.fake.FakeShutdowns;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.skep.cli.contract;
 
-import java.time.Instant;
-import java.time.Duration;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +65,7 @@ class SimulatedSwarmContractTest extends SwarmContract {
         /** Each request is a round of the simulated swarm, so only a task that is stopping needs time. */
         @Override
         public void pause() {
-now = now.plusMillis(500);
-}
+            now = now.plusMillis(500);
+        }
     }
 }

@@ -96,6 +96,17 @@ class InvariantViolationsTest {
         assertThat(violatedInvariants(successfulRun)).contains("ImpactIsUpperBound");
     }
 
+    @Test
+    void detects_a_task_that_an_engine_restart_kills_within_its_grace_period() throws InterruptedException {
+        TopologyShape shape = TopologyShape.parse(APPLY.argument() + " +every=global :grace=10m");
+        TrialResult run = harness.perform(Operation.apply(shape));
+        assertThat(violatedInvariants(run)).isEmpty();
+
+        harness.world().engine("delta").restart();
+
+        assertThat(violatedInvariants(run)).contains("GracePeriodsKept");
+    }
+
     private void declareVolumeOnDelta() throws InterruptedException {
         Operation declare =
                 Operation.apply(TopologyShape.parse(APPLY.argument() + " +db=1 :volume-db=data :holder-data=delta"));

@@ -60,8 +60,8 @@ class GracePeriodTest {
     @Test
     void tasks_finish_before_the_only_node_restarts_and_run_again_afterward(@TempDir Path root)
             throws IOException, InterruptedException {
-        Example example = Example.fromText(
-                COMMON + service("queue", "restart { condition = \"on-failure\" }"), NAME, root);
+        Example example =
+                Example.fromText(COMMON + service("queue", "restart { condition = \"on-failure\" }"), NAME, root);
         Skep skep = example.skep();
         skep.succeed("apply", "-auto-approve");
 
