@@ -35,7 +35,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(82);
+        assertThat(names).doesNotHaveDuplicates().hasSize(83);
     }
 
     @Test

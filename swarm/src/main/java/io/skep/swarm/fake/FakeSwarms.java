@@ -4,6 +4,7 @@ import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -64,6 +65,19 @@ public final class FakeSwarms {
     /** Returns what decides how long the tasks of this simulation take to stop. */
     public FakeShutdowns shutdowns() {
         return shutdowns;
+    }
+
+    /** Gives every node, network and service a new version, without changing its spec. */
+    public void touch() {
+        for (FakeSwarm swarm : all().values()) {
+            for (String kind : List.of("nodes", "networks", "services")) {
+                swarm.objects(kind)
+                        .forEach(object -> swarm.byHand(
+                                kind,
+                                object.path("ID").asString(object.path("Id").asString("")),
+                                unchanged -> {}));
+            }
+        }
     }
 
     boolean hasHardware() {

@@ -322,15 +322,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      * specs.
      */
     public void touch() {
-        for (FakeSwarm swarm : swarms()) {
-            for (String kind : List.of("nodes", "networks", "services")) {
-                swarm.objects(kind)
-                        .forEach(object -> swarm.byHand(
-                                kind,
-                                object.path("ID").asString(object.path("Id").asString("")),
-                                unchanged -> {}));
-            }
-        }
+        swarms.touch();
     }
 
     /** Returns the machine with this name, regardless of which topology owns it. */

@@ -36,7 +36,7 @@ class GracePeriodTest {
             }
             locals {
               work = <<-END
-                trap 'echo asked >>/log/$0; sleep 25; echo finished >>/log/$0; exit 0' USR1
+                trap 'trap "" USR1; echo asked >>/log/$0; sleep 25; echo finished >>/log/$0; exit 0' USR1
                 while :; do sleep 1 & wait; done
               END
             }
