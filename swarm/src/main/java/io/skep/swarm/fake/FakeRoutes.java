@@ -1,7 +1,6 @@
 package io.skep.swarm.fake;
 
 import io.skep.plans.remote.RemoteStream;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.HttpHead;
@@ -90,14 +89,8 @@ final class FakeRoutes {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
         }
         FakeSwarm swarm = engine.swarm();
-        // The container of a task is not simulated, so derive its state from the task.
-        if (swarm != null && path.matches("/containers/ctask\\w+/json")) {
-            boolean running = swarm.objects("tasks").stream()
-                    .map(SwarmTask::new)
-                    .anyMatch(task -> path.contains("/" + task.containerId() + "/") && task.isRunning());
-            ObjectNode container = EngineJson.object();
-            container.putObject("State").put("Running", running);
-            return FakeResponse.ok(container);
+        if (swarm != null && path.matches("/containers/ctask\\w+/(json|kill)")) {
+            return engine.tasks().handle(path);
         }
         if (asks29 && swarm != null && method.equals("GET") && path.startsWith("/networks/")) {
             String id = path.substring("/networks/".length());
@@ -252,6 +245,7 @@ final class FakeRoutes {
                     "You are attempting to leave the swarm on a node that is participating as a manager. "
                             + "Use `--force` to suppress this message.");
         }
+        engine.tasks().noteKilled();
         member.leave();
         return FakeResponse.empty();
     }

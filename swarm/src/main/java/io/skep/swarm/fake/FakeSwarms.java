@@ -4,6 +4,7 @@ import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +31,7 @@ public final class FakeSwarms {
     private final SimulationStore storage;
     private final SortedMap<String, String> saved;
     private final Map<String, FakeSwarm> byId = new ConcurrentSkipListMap<>();
+    private final FakeShutdowns shutdowns = new FakeShutdowns();
     private int lastId;
     private volatile boolean hasHardware = true;
 
@@ -58,6 +60,24 @@ public final class FakeSwarms {
      */
     public void omitHardware() {
         hasHardware = false;
+    }
+
+    /** Returns what decides how long the tasks of this simulation take to stop. */
+    public FakeShutdowns shutdowns() {
+        return shutdowns;
+    }
+
+    /** Gives every node, network and service a new version, without changing its spec. */
+    public void touch() {
+        for (FakeSwarm swarm : all().values()) {
+            for (String kind : List.of("nodes", "networks", "services")) {
+                swarm.objects(kind)
+                        .forEach(object -> swarm.byHand(
+                                kind,
+                                object.path("ID").asString(object.path("Id").asString("")),
+                                unchanged -> {}));
+            }
+        }
     }
 
     boolean hasHardware() {
@@ -90,7 +110,8 @@ public final class FakeSwarms {
 
     private FakeSwarm newSwarm(String id, ObjectNode init, SortedMap<String, String> objects) {
         FakeStore store = new FakeStore(objects, storage, SWARM_PREFIX + id);
-        return new FakeSwarm(id, init, store, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
+        return new FakeSwarm(
+                id, init, store, shutdowns, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 
     /** Returns the swarm that accepts a token. Copies of a swarm share their tokens, so the address decides. */

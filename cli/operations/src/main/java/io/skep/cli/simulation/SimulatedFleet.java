@@ -18,6 +18,7 @@ import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeEngine;
+import io.skep.swarm.fake.FakeShutdowns;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
 import java.nio.charset.StandardCharsets;
@@ -130,6 +131,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /** Makes the hosts stand in for machines of unknown hardware: every architecture and reservation fits them. */
     public void omitHardware() {
         swarms.omitHardware();
+    }
+
+    /** Returns what decides how long tasks take to stop. */
+    public FakeShutdowns shutdowns() {
+        return swarms.shutdowns();
     }
 
     /** Returns the names of the existing hosts, in creation order. */
@@ -316,15 +322,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      * specs.
      */
     public void touch() {
-        for (FakeSwarm swarm : swarms()) {
-            for (String kind : List.of("nodes", "networks", "services")) {
-                swarm.objects(kind)
-                        .forEach(object -> swarm.byHand(
-                                kind,
-                                object.path("ID").asString(object.path("Id").asString("")),
-                                unchanged -> {}));
-            }
-        }
+        swarms.touch();
     }
 
     /** Returns the machine with this name, regardless of which topology owns it. */
@@ -359,6 +357,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         unreachableHosts.remove(machine.number());
         store.remove(COMPUTER_KEY_PREFIX + machine.number());
         if (host != null) {
+            host.engine().tasks().noteKilled();
             host.engine().silence();
             swarms.forget(host.engine());
         }
