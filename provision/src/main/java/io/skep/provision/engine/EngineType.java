@@ -110,16 +110,24 @@ public final class EngineType
 
     /**
      * Notes that a removed setting returns to the value that it had before skep set it. The note cannot show that
-     * value: original values may hold credentials, so they are stored only on the host.
+     * value: original values may hold credentials, so they are stored only on the host. Also notes what a patch run
+     * restarts outside Docker.
      */
     @Override
     public List<String> notes(Change.Update update) {
         Set<String> kept = OriginalSettings.settingsOf(update.after()).keySet();
         boolean removesSetting =
                 OriginalSettings.settingsOf(update.before()).keySet().stream().anyMatch(name -> !kept.contains(name));
-        return removesSetting && !(update.after().get(EngineSpec.OPTIONS) instanceof Value.Later)
-                ? List.of("a removed setting gets back the value that daemon.json had before skep set it, if any")
-                : List.of();
+        List<String> notes = new ArrayList<>();
+        if (removesSetting && !(update.after().get(EngineSpec.OPTIONS) instanceof Value.Later)) {
+            notes.add("a removed setting gets back the value that daemon.json had before skep set it, if any");
+        }
+        if (update.differences().stream()
+                        .anyMatch(difference -> difference.path().equals(EngineSpec.PATCH_LEVEL))
+                && EngineSpec.of(update.after()).patchLevel().isSet()) {
+            notes.add("an upgraded package may restart its own service");
+        }
+        return notes;
     }
 
     /**

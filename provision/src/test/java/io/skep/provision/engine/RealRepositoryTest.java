@@ -66,8 +66,9 @@ class RealRepositoryTest {
         repository = LabHost.start("repository", directory);
         fingerprint = repository.exec(readScript("docker-repository.sh"));
         host = LabHost.start("engine", directory);
-        host.exec("mkdir -p /etc/apt/keyrings; /usr/lib/apt/apt-helper -o APT::Sandbox::User=root download-file " + url()
-                + "/gpg /etc/apt/keyrings/docker.asc; echo '" + ownersEntry() + "' >> /etc/apt/sources.list; apt-get -qq update");
+        host.exec("mkdir -p /etc/apt/keyrings; /usr/lib/apt/apt-helper -o APT::Sandbox::User=root download-file "
+                + url() + "/gpg /etc/apt/keyrings/docker.asc; echo '" + ownersEntry()
+                + "' >> /etc/apt/sources.list; apt-get -qq update");
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
@@ -209,10 +210,10 @@ class RealRepositoryTest {
     @Test
     @Order(10)
     void uninstalling_gives_back_only_what_skep_disabled_and_names_the_owners_data_root() throws Exception {
-        host.exec("echo '{\"data-root\": \"/var/lib/docker/owner\"}' > /etc/docker/daemon.json; systemctl restart docker");
+        host.exec(
+                "echo '{\"data-root\": \"/var/lib/docker/owner\"}' > /etc/docker/daemon.json; systemctl restart docker");
         disableOwnersEntryAsEarlierReleasesDid();
-        host.exec("sleep 2; echo '" + ownersEntry()
-                + "' > /etc/apt/sources.list.d/later.list.disabled");
+        host.exec("sleep 2; echo '" + ownersEntry() + "' > /etc/apt/sources.list.d/later.list.disabled");
 
         context.nextStep();
         new UnconfigureEngine(ENGINE, Entries.NONE).run(context);
@@ -238,7 +239,8 @@ class RealRepositoryTest {
     }
 
     private static void assertOwnersEntryWorks() {
-        assertThat(host.exec("apt-cache policy 2>&1 > /dev/null; cat " + OWNERS_FILE)).isEqualTo(ownersEntry());
+        assertThat(host.exec("apt-cache policy 2>&1 > /dev/null; cat " + OWNERS_FILE))
+                .isEqualTo(ownersEntry());
     }
 
     private static String ownersEntry() {
@@ -256,8 +258,7 @@ class RealRepositoryTest {
                 "version",
                 Values.text(version),
                 "repository",
-                Values.textEntries(Map.of(
-                        "url", url(), "fingerprint", expectedFingerprint)))));
+                Values.textEntries(Map.of("url", url(), "fingerprint", expectedFingerprint)))));
     }
 
     private static Observed.Present refresh(Entries spec) throws Exception {

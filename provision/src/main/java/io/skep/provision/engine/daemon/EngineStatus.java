@@ -102,6 +102,18 @@ public record EngineStatus(
             long images,
             String swarmState) {}
 
+    /** A running engine that cannot be read. It must not pass for a dead one, which is restarted without any care. */
+    public static final class MissingCliException extends RemoteException {
+        private static final long serialVersionUID = 1L;
+
+        private MissingCliException() {
+            super(
+                    "Docker Engine is running, but the docker command, through which skep reads it, is missing."
+                            + " Install the package docker-cli on the host, or docker-ce-cli beside Docker's own packages",
+                    /* retryable= */ false);
+        }
+    }
+
     /** Returns whether the engine responds and has a working runc to start containers with. */
     public boolean isOperational() {
         return daemon.filter(running -> running.components().contains("runc")).isPresent();
@@ -138,12 +150,8 @@ public record EngineStatus(
                     /* retryable= */ false);
         }
         EngineStatus status = parse(output.stdout());
-        // Without the command, a running engine would pass for a dead one, which a plan restarts without a drain.
         if (!status.installIncomplete() && output.stdout().lines().anyMatch("without-cli"::equals)) {
-            throw new RemoteException(
-                    "Docker Engine is running, but the docker command, through which skep reads it, is missing."
-                            + " Install the package docker-cli on the host, or docker-ce-cli beside Docker's own packages",
-                    /* retryable= */ false);
+            throw new MissingCliException();
         }
         return status;
     }

@@ -9,6 +9,7 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.provision.engine.daemon.DaemonValidation;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineSnapshot;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,9 @@ record RestartCheck(PreflightContext context, Address host, boolean swarmMember,
             return certain && snapshot.status().isOperational()
                     ? problems
                     : problems.stream().map(Problem::downgraded).toList();
+        } catch (EngineStatus.MissingCliException e) {
+            return List.of(
+                    Problem.error("engine", name, e.getMessage(), "Install that package, and run the command again"));
         } catch (RemoteException | UserError e) {
             return List.of(Problem.warning(
                     "engine",

@@ -112,7 +112,9 @@ public record AvailableVersions(
     }
 
     private List<String> versions() {
-        return prepareResult.exitCode() == EngineInstaller.SOURCE_REFUSED ? List.of() : installer.parseVersions(listing);
+        return prepareResult.exitCode() == EngineInstaller.SOURCE_REFUSED
+                ? List.of()
+                : installer.parseVersions(listing);
     }
 
     private Optional<String> matchingVersion() {

@@ -135,7 +135,7 @@ public record ChangeEngine(
                         .map("version "::concat)
                         .orElse("packages")));
         configuration().ifPresent(_ -> changes.add("settings"));
-        patches().ifPresent(_ -> changes.add("system packages and their services"));
+        patches().ifPresent(_ -> changes.add("system packages"));
         hostSettings().ifPresent(_ -> changes.add("host settings"));
         boolean mayReboot = hostSettings().isPresent()
                 || (patches().isPresent() && RebootNeed.ofPatches(EngineSpec.of(spec)) != RebootNeed.NONE);

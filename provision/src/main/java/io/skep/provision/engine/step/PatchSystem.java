@@ -37,7 +37,7 @@ public record PatchSystem(
     @Override
     public String title() {
         String reboot = switch (RebootNeed.ofPatches(EngineSpec.of(spec))) {
-            case NONE -> ", which may restart their services";
+            case NONE -> "";
             case POSSIBLE -> ", and reboot it if they need that";
             case CERTAIN -> ", and reboot it";
         };

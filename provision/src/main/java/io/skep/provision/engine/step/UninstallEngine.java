@@ -67,15 +67,17 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
     private static String describeRemains(EngineHost host, EngineStatus status, Optional<String> rootlessUser)
             throws RemoteException, InterruptedException {
         if (status.daemon().isEmpty()) {
-            String standard =
-                    rootlessUser.map(name -> "~" + name + "/.local/share/docker").orElse("/var/lib/docker");
+            String standard = rootlessUser
+                    .map(name -> "~" + name + "/.local/share/docker")
+                    .orElse("/var/lib/docker");
             return "the engine's data remains in "
                     + host.readFiles().daemonJson().path("data-root").asString(standard);
         }
         EngineStatus.Running running = status.daemon().get();
         // A rootless engine runs a containerd of its own, below the data root.
         return running.usesContainerdStore() && rootlessUser.isEmpty()
-                ? "volumes remain in " + running.dataRoot() + ", and images in containerd's directory, by default /var/lib/containerd"
+                ? "volumes remain in " + running.dataRoot()
+                        + ", and images in containerd's directory, by default /var/lib/containerd"
                 : "images and volumes remain in " + running.dataRoot();
     }
 

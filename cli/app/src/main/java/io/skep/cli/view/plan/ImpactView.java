@@ -122,8 +122,11 @@ public final class ImpactView {
                 Topic.warning(
                         "Engines restarted without a drain",
                         restarts.undrainedEngines(
-                                isListed.and(host -> !impact.poweredOff().contains(host) && !impact.uninstalled().contains(host)))),
-                Topic.warning("Engines uninstalled", addresses(impact.uninstalled(), "images, containers and volumes stay on the disk")),
+                                isListed.and(host -> !impact.poweredOff().contains(host)
+                                        && !impact.uninstalled().contains(host)))),
+                Topic.warning(
+                        "Engines uninstalled",
+                        addresses(impact.uninstalled(), "images, containers and volumes stay on the disk")),
                 Topic.plain("Machines powered off", addresses(impact.poweredOff(), "")),
                 Topic.warning("Standalone containers that are interrupted", hosts.interruptedContainers()),
                 Topic.warning("Interrupted nodes that this topology does not manage", hosts.otherSwarms()),

@@ -78,6 +78,14 @@ class PatchesTest extends CommandFixture {
                 .contains("Uninstall Docker Engine on alpha: done", "remain in /var/lib/docker");
     }
 
+    @Test
+    void the_plan_says_that_packages_may_restart_their_services() throws IOException {
+        applyAndVerify(SINGLE_HOST, "engine {}");
+
+        assertThat(applyAndVerify(SINGLE_HOST, "engine { patch_level = \"1\"  reboot = \"never\" }"))
+                .containsSubsequence("an upgraded package may restart its own service", "Plan:");
+    }
+
     private String applyAndVerify(String topology, String settings) throws IOException {
         writeTopology(topology.replace("SETTINGS", settings));
         RunResult result = expect(0, "apply", "-auto-approve");

@@ -194,7 +194,8 @@ record AptPackages(List<String> names, List<String> replaced) {
                 """.formatted(
                         names.stream().filter(name -> name.startsWith("docker")).collect(Collectors.joining(" ")),
                         INSTALLED_STATES,
-                        String.join(" ", files))).and(AptRepository.REMOVE);
+                        String.join(" ", files)))
+                .and(AptRepository.REMOVE);
     }
 
     /** Returns a read-only command that succeeds if a package is fully or partially installed. */

@@ -3,12 +3,12 @@ package io.skep.provision.engine.installer.debian;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.text.Digests;
-import io.skep.provision.engine.installer.EngineInstaller;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Collectors;
 import io.skep.provision.engine.installer.DockerRepository;
+import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 
 /**
  * Docker's apt repository for Debian or Ubuntu, or a mirror of it. The URLs, channels and key fingerprint come from
@@ -105,9 +105,8 @@ public record AptRepository(String url, String suite, String channel, String fin
      * channel or key. If the repository could not be reached, the listing has none, and is returned whole.
      */
     String ownLines(String listing) {
-        String own = listing.lines()
-                .filter(line -> line.contains(urlFile() + " "))
-                .collect(Collectors.joining("\n"));
+        String own =
+                listing.lines().filter(line -> line.contains(urlFile() + " ")).collect(Collectors.joining("\n"));
         return own.isEmpty() ? listing : own;
     }
 

@@ -59,8 +59,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return AptScript.of(
-                PackageScript.waitForCloudInit(facts) + repository.prepareScript(forceUpdate));
+        return AptScript.of(PackageScript.waitForCloudInit(facts) + repository.prepareScript(forceUpdate));
     }
 
     @Override

@@ -99,8 +99,8 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
                 : DebianPackages.installCommand(exact, available);
         return installation
                 .withEnv(APT_CONFIG_VARIABLE, repository().aptConfigPath())
-                .and(Command.mutating("ln", "-sfn", directory, CURRENT_LINK))
-.and(AptRepository.GIVE_BACK);
+                .and(AptRepository.GIVE_BACK)
+                .and(Command.mutating("ln", "-sfn", directory, CURRENT_LINK));
     }
 
     /** Returns the directory that contains a version, preferring the current package set to earlier uploads. */

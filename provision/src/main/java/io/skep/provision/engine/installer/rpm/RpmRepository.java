@@ -88,7 +88,8 @@ record RpmRepository(String url, String channel, String fingerprint, Optional<St
               mv "$work/key" "$key"
             fi
             """.formatted(key, Command.quote(url), fingerprint, EngineInstaller.SOURCE_REFUSED)
-                + "list=" + REPO_FILE + "\nwanted=" + Command.quote(sections(facts, key).strip()) + "\n" + TRY_REPOSITORY;
+                + "list=" + REPO_FILE + "\nwanted="
+                + Command.quote(sections(facts, key).strip()) + "\n" + TRY_REPOSITORY;
     }
 
     private String sections(HostFacts facts, String key) {

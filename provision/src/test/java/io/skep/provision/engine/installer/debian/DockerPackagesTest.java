@@ -98,8 +98,9 @@ class DockerPackagesTest {
     @Test
     void prefers_its_own_entry_to_one_of_the_owner_with_another_channel() {
         String uri = packages.repository().sourcesEntry().replaceFirst("(?s).*URIs: (\\S+).*", "$1");
-        String listing = "docker-ce | 5:29.0.0~rc.1-1 | https://download.docker.com/linux/debian bookworm/test amd64 Packages\n"
-                + LISTING.replace("https://download.docker.com/linux/debian", uri);
+        String listing =
+                "docker-ce | 5:29.0.0~rc.1-1 | https://download.docker.com/linux/debian bookworm/test amd64 Packages\n"
+                        + LISTING.replace("https://download.docker.com/linux/debian", uri);
 
         assertThat(packages.parseVersions(listing)).hasSize(2).allMatch(version -> version.startsWith("5:28.5."));
         assertThat(packages.install(Optional.empty(), listing).line()).contains("docker-ce=5:28.5.2-");

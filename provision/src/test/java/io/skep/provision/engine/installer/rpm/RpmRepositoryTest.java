@@ -92,7 +92,9 @@ class RpmRepositoryTest {
                 .script(ROCKY)
                 .replace("file:///etc", "file:///there")
                 .replace("/etc/", root + "/etc/");
-        return new LocalShell(root).run("(tool=dnf\n" + script + ")\necho exit $?").output();
+        return new LocalShell(root)
+                .run("(tool=dnf\n" + script + ")\necho exit $?")
+                .output();
     }
 
     private static String readKey(String name) throws IOException {
