@@ -10,7 +10,6 @@ import io.skep.plans.resource.Address;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -78,14 +77,14 @@ public record HostLinks(
             return destination.prefixLength() == 0;
         }
 
-        /** Returns whether it leads to one network, and not to the internet or to half of it. */
-        public boolean isToNetwork() {
-            return destination.prefixLength() >= WIDEST_NETWORK;
-        }
-
         private String device() {
             return firstGroup(DEVICE, line).orElse("");
         }
+    }
+
+    /** Returns whether a route's destination is one IPv4 network, and not the internet or half of it. */
+    public static boolean isNetwork(Cidr destination) {
+        return !destination.isIpv6() && destination.prefixLength() >= WIDEST_NETWORK;
     }
 
     /** Reads the host with one command. */
@@ -144,13 +143,13 @@ public record HostLinks(
                         nameServers.stream(),
                         clients.stream())
                 .flatMap(ranges -> ranges)
-                .filter(range -> !range.isIpv6() && range.prefixLength() >= WIDEST_NETWORK)
+                .filter(HostLinks::isNetwork)
                 .distinct()
                 .toList();
     }
 
     /** Returns the destinations of the main table that need no gateway. */
-    List<Cidr> onLinkRanges() {
+    public List<Cidr> onLinkRanges() {
         return routes.stream()
                 .filter(route -> route.isInMainTable()
                         && !route.isDefault()
@@ -166,22 +165,20 @@ public record HostLinks(
                 .toList();
     }
 
-    HostLinks withoutDockerBridges() {
-        return without(HostAddresses::isDockerBridge);
-    }
-
     /**
-     * Returns the host without some bridges and what is on them. That includes a name server that listens on one, and a
+     * Returns the host without Docker's bridges and what is on them. That includes a name server that listens on one, and a
      * client inside one: it is connected, so it is a container.
      */
-    public HostLinks without(Predicate<String> isBridge) {
+    HostLinks withoutDockerBridges() {
         List<LinkAddress> bridges = addresses.stream()
-                .filter(address -> isBridge.test(address.device()))
+                .filter(address -> HostAddresses.isDockerBridge(address.device()))
                 .toList();
         return new HostLinks(
                 links,
                 addresses.stream().filter(address -> !bridges.contains(address)).toList(),
-                routes.stream().filter(route -> !isBridge.test(route.device())).toList(),
+                routes.stream()
+                        .filter(route -> !HostAddresses.isDockerBridge(route.device()))
+                        .toList(),
                 nameServers.stream()
                         .filter(server -> bridges.stream()
                                 .noneMatch(bridge -> bridge.address().equals(server)))

@@ -1,6 +1,7 @@
 package io.skep.provision.doctor;
 
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.HostLinks;
 import io.skep.provision.problem.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,7 +147,7 @@ public record HostChecks(List<String> configuredRanges) {
     private static Optional<String> findOverlap(HostInspection inspection, List<String> pools) {
         for (String pool : pools) {
             for (String route : inspection.routes()) {
-                Optional<Cidr> network = Cidr.parse(route).filter(block -> !block.isIpv6());
+                Optional<Cidr> network = Cidr.parse(route).filter(HostLinks::isNetwork);
                 if (network.isPresent()
                         && Cidr.parse(pool).filter(network.get()::overlaps).isPresent()) {
                     return Optional.of("the route to " + route + " overlaps " + pool + ", which overlay networks use");

@@ -43,7 +43,8 @@ public final class SimulatedInspection {
                     .map(name -> "unresolved " + name.group() + "\n")
                     .collect(Collectors.joining());
             return Optional.of(new CommandResult(0, engineLines + hostLines + nameLines, ""));
-        } else if (line.equals(ContainerNetworking.COMMAND.line())) {
+        } else if (line.equals(ContainerNetworking.COMMAND.line())
+                || line.equals(ContainerNameServers.COMMAND.line())) {
             return Optional.of(new CommandResult(0, "", ""));
         } else if (line.startsWith(PortScripts.RECEIVER_PREFIX)) {
             return Optional.of(new CommandResult(0, "watching\n", ""));

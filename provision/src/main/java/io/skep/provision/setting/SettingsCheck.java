@@ -106,8 +106,10 @@ public final class SettingsCheck implements PlanCheck {
                 }
             }
             for (Planned gone : removed) {
-                decide(gone, new SettingSteps(gone.kind(), context).removal(gone.address(), gone.values()))
-                        .ifPresent(change -> change.warnings().forEach(warning -> add(gone, warning)));
+                Optional<SettingChange> decision =
+                        decide(gone, new SettingSteps(gone.kind(), context).removal(gone.address(), gone.values()));
+                decision.ifPresent(change -> change.warnings().forEach(warning -> add(gone, warning)));
+                warnOfNameServers(gone, decision);
             }
         }
 
@@ -132,6 +134,14 @@ public final class SettingsCheck implements PlanCheck {
                             .filter(ChangeSetting.class::isInstance)
                             .findFirst()
                             .map(step -> ((ChangeSetting) step).rehearse(reading)));
+        }
+
+        private void warnOfNameServers(Planned planned, Optional<SettingChange> decision) {
+            if (OnHostType.hostRemains(context, host)
+                    && decision.map(SettingChange::changesHost).orElse(true)) {
+                NameServerChange.check(context, host, planned.setting(), planned.values())
+                        .ifPresent(warning -> add(planned, warning));
+            }
         }
 
         private void warnOfHost(Planned planned, Reading reading) {
@@ -235,14 +245,16 @@ public final class SettingsCheck implements PlanCheck {
             Entries after = context.change(planned.address()) instanceof Change.Update update
                     ? update.after()
                     : planned.values();
-            context.survey(SettingReadings.class)
+            Optional<SettingChange> decision = context.survey(SettingReadings.class)
                     // A field such as the path may have become unknown since the refresh, if it depends on
                     // a resource that this plan changes. The facts are then about the old path, so skip them.
                     .filter(readings -> readings.desired().containsKey(planned.address())
                             && SettingReadings.Question.namesSubject(after))
                     .flatMap(_ -> decide(
-                            planned, new SettingSteps(planned.kind(), context).configuration(planned.address(), after)))
-                    .ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
+                            planned,
+                            new SettingSteps(planned.kind(), context).configuration(planned.address(), after)));
+            decision.ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
+            warnOfNameServers(planned, decision);
         }
 
         /**

@@ -328,6 +328,16 @@ public final class SettingWarnings {
             "Run `skep apply -replace=ADDRESS` with the backup's address. That replaces only the timer,"
                     + " and restarts nothing.");
 
+    public static final WarningType CONTAINERS_KEEP_NAME_SERVERS = WarningType.hazard(
+            Risk.OUTAGE,
+            "containers-keep-name-servers",
+            "Running containers keep their name servers",
+            "Docker copies a host's name servers into a container when it starts. After a change of"
+                    + " `/etc/resolv.conf`, or of the settings from which it is generated, running containers go on"
+                    + " asking the old ones, and resolve no outside name once those stop.",
+            "Add `restart = [\"docker.service\"]` to the block. Or restart the containers before the old name servers"
+                    + " stop: `skep doctor` lists them.");
+
     public static final WarningType FIREWALL_AFTER_JOIN = WarningType.notice(
             "firewall-after-join",
             "Node joins before it has its firewall",

@@ -109,7 +109,7 @@ public record InitSwarm(
         for (HostLinks.Route route : network.routes()) {
             for (String pool : pools) {
                 if (route.isInMainTable()
-                        && route.isToNetwork()
+                        && HostLinks.isNetwork(route.destination())
                         && Cidr.parseIpv4(pool)
                                 .filter(route.destination()::overlaps)
                                 .isPresent()) {

@@ -92,6 +92,7 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
     Entries withFreePool(ApplyContext context, Entries spec, LocalPools localPools) {
         SwarmSpec settings = SwarmSpec.of(spec);
         if (!settings.defaultAddrPool().require().isEmpty()) {
+            warnOfOverlaps(context, parse(settings.defaultAddrPool().require().stream()));
             return spec;
         }
         List<Cidr> used = usedRanges(context, spec);
@@ -111,6 +112,18 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
         context.progress("note: " + reason + ", so the swarm gets " + pool.get());
         return spec.with("default_addr_pool", Values.texts(List.of(pool.get().toString())))
                 .with("subnet_size", Values.number(subnetSize));
+    }
+
+    /** A pool that the user has chosen stays. Only a route of the first host's main table refuses it. */
+    private void warnOfOverlaps(ApplyContext context, List<Cidr> pools) {
+        List<Cidr> used = usedRanges(context, Entries.NONE);
+        for (Cidr pool : pools) {
+            used.stream()
+                    .filter(pool::overlaps)
+                    .findFirst()
+                    .ifPresent(range -> context.progress("warning: default_addr_pool " + pool + " overlaps " + range
+                            + ", which a host uses. Tasks on a network with those addresses cannot reach it"));
+        }
     }
 
     private List<Cidr> usedRanges(ApplyContext context, Entries spec) {

@@ -355,6 +355,10 @@ public final class SettingChange {
         return skipsDrain;
     }
 
+    public boolean changesHost() {
+        return changesHost;
+    }
+
     public boolean losesContent() {
         return losesContent;
     }

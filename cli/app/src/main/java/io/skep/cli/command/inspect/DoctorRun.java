@@ -9,12 +9,16 @@ import io.skep.cli.view.HostNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.network.BridgeRanges;
 import io.skep.plans.network.HostLinks;
+import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
+import io.skep.provision.doctor.BridgeChecks;
+import io.skep.provision.doctor.ContainerNameServers;
 import io.skep.provision.doctor.HostChecks;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.HostInspector;
@@ -91,9 +95,12 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                         registries.of(host),
                         session.skep().context().clock()::now);
                 inspections.put(name, inspection);
+                ReadOnlyConnection networks =
+                        connection.prefetch(List.of(HostLinks.READ, ContainerNameServers.COMMAND), List.of());
+                HostLinks links = HostLinks.read(networks);
                 Resource node = topology.resources().get(host.node());
                 if (node != null && overlays.isPresent()) {
-                    findings.addAll(checkFit(context, overlays.get(), node, name, inspection));
+                    findings.addAll(checkFit(context, overlays.get(), node, name, inspection, links));
                 }
                 findings.addAll(checks.of(name, inspection));
                 Set<String> unchecked = registries.undecided(host);
@@ -107,6 +114,8 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 }
                 if (!inspection.engineVersion().isBlank()) {
                     engineHosts.add(host);
+                    findings.addAll(checkBridges(context, host, name, links));
+                    findings.addAll(ContainerNameServers.check(name, networks));
                     List<LegacyStatus> hostLegacy = LegacyStatus.read(context, host);
                     legacy.addAll(hostLegacy);
                     checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
@@ -164,10 +173,14 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
 
     /** Returns a warning for each overlay network whose MTU or subnet does not work on the node's host. */
     private static List<Problem> checkFit(
-            ReadContext context, NetworkFit overlays, Resource node, String name, HostInspection inspection)
+            ReadContext context,
+            NetworkFit overlays,
+            Resource node,
+            String name,
+            HostInspection inspection,
+            HostLinks network)
             throws RemoteException, InterruptedException {
         Address host = node.address().host();
-        HostLinks network = HostLinks.read(context, host);
         // The address that carries the node's overlay traffic, or an empty string if it is not known.
         String address = NodeSpec.of(node.spec())
                 .dataPathAddr()
@@ -185,6 +198,16 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                         misfit.description(),
                         misfit.repair()))
                 .toList();
+    }
+
+    /** Asks the engine for its pools only if Docker's default ones would not do. */
+    private static List<Problem> checkBridges(ReadContext context, Address host, String name, HostLinks links)
+            throws RemoteException, InterruptedException {
+        BridgeRanges ranges = BridgeRanges.of(links, context);
+        LocalPools pools = ranges.conflictWith(LocalPools.DOCKER_DEFAULT).isEmpty()
+                ? LocalPools.DOCKER_DEFAULT
+                : HostEngines.reader(context, host).info().localPools();
+        return new BridgeChecks(name, links, ranges, pools).findings();
     }
 
     private static Problem uncheckedRegistries(String name, Set<String> registries) {
