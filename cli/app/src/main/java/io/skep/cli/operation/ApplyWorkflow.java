@@ -120,8 +120,7 @@ public final class ApplyWorkflow {
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
         if (!autoApprove && !isApproved(plan, operation)) {
-            session.reporter().hint("Canceled. Nothing was changed.");
-            return ExitCode.FAILED;
+            return ConfirmationPrompt.declined(session.skep().context());
         }
         return apply(plan, loaded.resolver(), operation, localChanges);
     }
@@ -158,9 +157,10 @@ public final class ApplyWorkflow {
         }
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
-        if (!autoApprove && !localChanges.confirm(session.skep().context(), outputOptions)) {
-            session.reporter().hint("Canceled. Nothing was changed.");
-            return ExitCode.FAILED;
+        Optional<ExitCode> declined =
+                autoApprove ? Optional.empty() : localChanges.ask(session.skep().context(), outputOptions);
+        if (declined.isPresent()) {
+            return declined.get();
         }
         return apply(plan, resolver, operation, localChanges);
     }

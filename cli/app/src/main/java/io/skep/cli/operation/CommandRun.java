@@ -209,13 +209,7 @@ public final class CommandRun {
 
     /** Returns an approval that asks the user to type {@code yes}, unless {@code -auto-approve} is set. */
     public Approval confirmation(String question, NextStep command, boolean autoApprove) {
-        return _ -> {
-            if (autoApprove || options.confirm("\n" + question, commandLine(command) + " -auto-approve")) {
-                return Optional.empty();
-            }
-            print("Canceled. Nothing was changed.");
-            return Optional.of(ExitCode.FAILED);
-        };
+        return autoApprove ? Approval.NONE : _ -> options.ask("\n" + question, commandLine(command) + " -auto-approve");
     }
 
     public Instant startTime() {

@@ -4,12 +4,14 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.session.OutputOptions;
+import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.LocalSetup;
 import io.skep.drivers.host.CreateHost;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -28,17 +30,17 @@ record LocalChanges(List<LocalSetup> setups) {
         }
     }
 
-    /** Asks for approval of only these changes. Returns true without asking if there are none. */
-    boolean confirm(CommandContext context, OutputOptions outputOptions) {
+    /** Asks for approval of only these changes. Returns the exit code if the user declines. */
+    Optional<ExitCode> ask(CommandContext context, OutputOptions outputOptions) {
         if (setups.isEmpty()) {
-            return true;
+            return Optional.empty();
         }
         if (!outputOptions.canPrompt()) {
             throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + renderList()
                     + "\nRun the command again with -auto-approve.");
         }
         return ConfirmationPrompt.requiringYes(context, "\nChange this machine?")
-                .confirm("the same command with -auto-approve");
+                .ask("the same command with -auto-approve");
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.skep.cli.report;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.failure.UserError;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,18 +29,24 @@ public record ConfirmationPrompt(CommandContext context, String text, String exp
     }
 
     /**
-     * Prints the prompt, waits for an answer and returns whether the user confirmed.
+     * Prints the prompt and waits for an answer. Returns empty if the user confirms, and otherwise the exit code.
      *
      * @param nonInteractiveCommand the command that skips this prompt
      * @throws UserError if standard input has ended; the error suggests that command
      */
-    public boolean confirm(String nonInteractiveCommand) {
+    public Optional<ExitCode> ask(String nonInteractiveCommand) {
         context.out().print(text + "\n");
-        return readAnswer(context)
+        String answer = readAnswer(context)
                 .orElseThrow(() ->
                         new UserError("Cannot ask for confirmation because no input is available. Nothing was changed. "
-                                + "Run the command in a terminal, or run: " + nonInteractiveCommand))
-                .equals(expectedAnswer);
+                                + "Run the command in a terminal, or run: " + nonInteractiveCommand));
+        return answer.equals(expectedAnswer) ? Optional.empty() : Optional.of(declined(context));
+    }
+
+    /** Says that the user has declined, and returns the exit code that every command has for that. */
+    public static ExitCode declined(CommandContext context) {
+        context.out().println("Canceled. Nothing was changed.");
+        return ExitCode.FAILED;
     }
 
     /** Waits for the answer to a question that was just printed. Returns empty if standard input has ended. */

@@ -27,8 +27,10 @@ final class DisasterApproval {
         return plan -> {
             ConfirmationPrompt prompt =
                     ConfirmationPrompt.requiringName(run.session().skep().context(), plan.topology());
-            if (autoApprove || (output.canPrompt() && prompt.confirm(run.commandLine(command) + " -auto-approve"))) {
+            if (autoApprove) {
                 return Optional.empty();
+            } else if (output.canPrompt()) {
+                return prompt.ask(run.commandLine(command) + " -auto-approve");
             }
             run.print("Canceled. Nothing was changed.");
             run.advise(NextStep.manual("To confirm without a prompt, add -auto-approve."));

@@ -272,7 +272,7 @@ public final class VolumeCommand extends CommandGroup {
     }
 
     /**
-     * Returns an approval that asks a question, and refuses the command unless the answer is {@code yes}.
+     * Returns an approval that asks a question, and refuses the command if prompts are disabled.
      *
      * @param action a noun for the message, such as {@code erasure}
      * @param again the current command, which is suggested with {@code -auto-approve}
@@ -281,8 +281,8 @@ public final class VolumeCommand extends CommandGroup {
         return _ -> {
             ConfirmationPrompt prompt =
                     ConfirmationPrompt.requiringYes(options.skep().context(), "\n" + question);
-            if (options.output().canPrompt() && prompt.confirm(run.commandLine(again) + " -auto-approve")) {
-                return Optional.empty();
+            if (options.output().canPrompt()) {
+                return prompt.ask(run.commandLine(again) + " -auto-approve");
             }
             run.warn(List.of(Diagnostic.error("Refused", "The " + action + " was not approved, so nothing was changed.")
                     .with(NextStep.manual("To approve without a prompt, add -auto-approve."))));

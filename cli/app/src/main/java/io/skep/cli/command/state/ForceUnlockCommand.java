@@ -56,8 +56,10 @@ public final class ForceUnlockCommand extends ChildCommand {
             String warning = leases.health(holder.get()) == LockHolder.Health.AT_WORK
                     ? " Its holder sent a heartbeat moments ago. If it is still running, two runs will change the same hosts."
                     : "";
-            if (!confirm("The state is locked: " + holder.get().record() + "." + warning)) {
-                return ExitCode.FAILED.number();
+            Optional<ExitCode> declined =
+                    ask("The state is locked: " + holder.get().record() + "." + warning);
+            if (declined.isPresent()) {
+                return declined.get().number();
             }
         }
         LockHolder released = leases.forceUnlock(id);
@@ -66,9 +68,10 @@ public final class ForceUnlockCommand extends ChildCommand {
     }
 
     private int releaseServerLock(Leases leases, ServerLock lock) {
-        if (!confirm(
-                "The server holds a lock: " + lock + ". If that run is still writing, the state can be damaged.")) {
-            return ExitCode.FAILED.number();
+        Optional<ExitCode> declined =
+                ask("The server holds a lock: " + lock + ". If that run is still writing, the state can be damaged.");
+        if (declined.isPresent()) {
+            return declined.get().number();
         }
         leases.forceUnlock(lock);
         if (leases.serverLock().filter(lock::equals).isPresent()) {
@@ -78,13 +81,10 @@ public final class ForceUnlockCommand extends ChildCommand {
         return ExitCode.SUCCESS.number();
     }
 
-    private boolean confirm(String lockDescription) {
-        if (force
-                || ConfirmationPrompt.requiringYes(skep().context(), lockDescription + "\nForce-unlock the state?")
-                        .confirm("skep force-unlock -force " + id)) {
-            return true;
-        }
-        out().println("Canceled. Nothing was changed.");
-        return false;
+    private Optional<ExitCode> ask(String lockDescription) {
+        return force
+                ? Optional.empty()
+                : ConfirmationPrompt.requiringYes(skep().context(), lockDescription + "\nForce-unlock the state?")
+                        .ask("skep force-unlock -force " + id);
     }
 }

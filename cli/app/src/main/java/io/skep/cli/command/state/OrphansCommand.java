@@ -187,9 +187,13 @@ public final class OrphansCommand extends TopologyCommand {
                         + (targets.size() == 1
                                 ? "this host and all its data?"
                                 : "these " + targets.size() + " hosts and all their data?"));
-        if (!autoApprove && !(options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"))) {
+        if (!autoApprove && !options.output().canPrompt()) {
             session.reporter().hint("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
+        }
+        Optional<ExitCode> declined = autoApprove ? Optional.empty() : prompt.ask(commandLine + " -auto-approve");
+        if (declined.isPresent()) {
+            return declined.get();
         }
         Optional<ExitCode> failure = new ApplyWorkflow(session, options.output(), /* autoApprove= */ true)
                 .run(plan.get(), loaded.resolver(), lostStore::applyTo, Optional.empty(), resume);

@@ -109,10 +109,14 @@ public final class RecoverCommand extends TopologyCommand {
         }
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
                 skep().context(), "\nReplace the current state with this state of " + resourceCount + " resources?");
-        if (!autoApprove
-                && !(options.output().canPrompt() && prompt.confirm(skep().invocation() + " recover -auto-approve"))) {
+        if (!autoApprove && !options.output().canPrompt()) {
             print("Canceled. Nothing was written.");
             return ExitCode.FAILED;
+        }
+        Optional<ExitCode> declined =
+                autoApprove ? Optional.empty() : prompt.ask(skep().invocation() + " recover -auto-approve");
+        if (declined.isPresent()) {
+            return declined.get();
         }
         State written = store.supersede(recovery.state());
         print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `"

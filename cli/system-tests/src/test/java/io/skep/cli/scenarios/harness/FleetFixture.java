@@ -1,10 +1,22 @@
 package io.skep.cli.scenarios.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
+import java.io.ByteArrayInputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -44,5 +56,22 @@ public abstract class FleetFixture extends CommandFixture {
             @Override
             public void after(String host, String operation) {}
         };
+    }
+
+    /** Answers a command's question with "no", asserts that it exits with 1, and returns its output. */
+    protected String declined(String... args) {
+        StringWriter text = new StringWriter();
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(),
+                new CommandContext(
+                        new ByteArrayInputStream("no\n".getBytes(StandardCharsets.UTF_8)),
+                        new PrintWriter(text),
+                        new PrintWriter(text),
+                        Map.of(),
+                        _ -> Terminal.NONE,
+                        clock,
+                        () -> Components.withFleet(world)));
+        assertThat(exit).as(text.toString()).isEqualTo(1);
+        return text.toString();
     }
 }

@@ -87,6 +87,7 @@ class LostManagersTest extends FleetFixture {
         assertThat(output(8, "swarm", "recover", "-auto-approve"))
                 .contains("its log ends at index 40 of term 2", "will be lost", "swarm recover -disaster");
         assertThat(output(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
+        assertThat(declined("swarm", "recover", "-disaster")).contains("Canceled.");
         assertThat(world.swarms()).noneMatch(swarm -> swarm.holds());
     }
 

@@ -7,6 +7,7 @@ import io.skep.plans.simulated.Fate;
 import io.skep.swarm.data.SimulatedVolumes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +123,18 @@ class VolumeCommandImpactTest extends FleetFixture {
         assertThat(unwrappedOutput(1, "volume", "erase", "db.old-1")).contains("Lost for good: host.b: db.old-1");
         assertThat(succeed("volume", "erase", "db.old-1", "-auto-approve", "-json"))
                 .contains("{\"address\":\"host.b\",\"kind\":\"old_copies\",\"volumes\":[\"db.old-1\"]}");
+    }
+
+    @Test
+    void a_declined_restore_or_erasure_exits_with_1_and_one_that_cannot_ask_is_refused() {
+        succeed("volume", "restore", "db", "-auto-approve");
+
+        for (String command : List.of("volume restore db", "volume erase db.old-1")) {
+            assertThat(declined((command + " -var=password=secret").split(" ", -1)))
+                    .contains("Canceled. Nothing was changed.");
+            assertThat(unwrappedOutput(8, (command + " -input=false").split(" ", -1)))
+                    .contains("-auto-approve");
+        }
     }
 
     @Test
