@@ -18,7 +18,8 @@ public final class OutageAdvice {
     public static List<String> of(List<RunFinding> findings, boolean complete, String invocation) {
         return findings.stream()
                 .filter(finding -> finding.verdict() == Verdict.UNMET)
-                .map(finding -> complete ? afterCompleteApply(finding, invocation) : afterIncompleteApply(finding))
+                .map(finding ->
+                        complete ? afterCompleteApply(finding, invocation) : afterIncompleteApply(finding, invocation))
                 .distinct()
                 .toList();
     }
@@ -29,9 +30,14 @@ public final class OutageAdvice {
                 : "Run `" + invocation + " status` to see why, and what to do.";
     }
 
-    private static String afterIncompleteApply(RunFinding finding) {
-        return finding.kind() == RunFinding.Thing.CONTAINER
-                ? "If a container's engine is down, the apply that starts the engine starts the container too. Otherwise run `docker start NAME` on its host."
-                : "Nodes and services stay like this until the run is resumed and completes.";
+    /** Only a drain is certain to last. A node that is down and a service that lacks tasks may recover by themselves. */
+    private static String afterIncompleteApply(RunFinding finding, String invocation) {
+        if (finding.kind() == RunFinding.Thing.CONTAINER) {
+            return "If a container's engine is down, the apply that starts the engine starts the container too. Otherwise run `docker start NAME` on its host.";
+        }
+        return finding.event() == RunFinding.Happening.DRAINED
+                ? "A drained node stays drained until the run is resumed and completes."
+                : "This was so when the run ended, and may have passed since. Run `" + invocation
+                        + " status` to see what still needs attention.";
     }
 }
