@@ -1,5 +1,8 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
+import io.skep.provision.doctor.FileSystemUsage.Use;
 import io.skep.provision.doctor.HostInspection.EngineDisk;
 import io.skep.provision.problem.Problem;
 import java.util.ArrayList;
@@ -7,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks the file system that holds an engine's data root. Has no side effects. */
+/** Judges the file systems of a host, for {@code status}, {@code doctor} and the preflight checks. Has no side effects. */
 final class DiskChecks {
 
     /**
@@ -24,9 +27,88 @@ final class DiskChecks {
     /** An image of a full operating system contains tens of thousands of files. */
     private static final long LOW_FREE_INODES = 100_000;
 
+    /** A container needs a few dozen inodes to start, and a database one for each table. */
+    private static final long MIN_FREE_INODES = 1000;
+
+    /** A small file system is not full while this part of it is free: one in twenty. */
+    private static final long FULL_DIVISOR = 20;
+
     private static final Set<String> NETWORK_FILE_SYSTEMS = Set.of("nfs", "nfs4", "cifs", "smb3");
 
     private DiskChecks() {}
+
+    /** Returns an error for each file system that is full or out of inodes, and a warning if some did not answer. */
+    static List<Problem> of(String host, HostDisks disks) {
+        List<Problem> problems = new ArrayList<>();
+        for (FileSystemUsage usage : disks.fileSystems()) {
+            if (isFull(usage)) {
+                problems.add(full(host, usage));
+            }
+            if (usage.freeInodes() < Math.min(MIN_FREE_INODES, usage.totalInodes() / FULL_DIVISOR)) {
+                problems.add(outOfInodes(host, usage));
+            }
+        }
+        if (!disks.unanswered().isEmpty()) {
+            problems.add(
+                    Problem.warning(
+                            "disk",
+                            host,
+                            "the disk or mount of " + labels(disks.unanswered()) + " does not answer",
+                            "If it is a network mount, check its server. Otherwise look for disk errors with `dmesg` on the host"));
+        }
+        return problems;
+    }
+
+    /** A file system that reports no size, as some FUSE drivers do, is never full. */
+    private static boolean isFull(FileSystemUsage usage) {
+        long needed = usage.holdsEngine()
+                ? MIN_FREE_KILOBYTES
+                : Math.min(MIN_FREE_KILOBYTES, usage.totalKilobytes() / FULL_DIVISOR);
+        return usage.totalKilobytes() > 0 && usage.freeKilobytes() < needed;
+    }
+
+    private static Problem full(String host, FileSystemUsage usage) {
+        long reserved = usage.reservedKilobytes() / 1024;
+        return exhausted(
+                host,
+                "only " + usage.freeKilobytes() / 1024 + " MB of disk space is free in " + labels(usage.uses()),
+                "the disk at " + usage.mountPoint() + " is full"
+                        + (reserved > 0 ? ", except for " + reserved + " MB that only root may use" : ""),
+                "sudo du -axm -d 3 " + Command.quote(usage.mountPoint()) + " | sort -n | tail",
+                "That lists the largest directories and files, in MB. Remove what is not needed, or enlarge the disk.");
+    }
+
+    private static Problem outOfInodes(String host, FileSystemUsage usage) {
+        long depth = usage.mountPoint()
+                        .replaceFirst("/$", "")
+                        .chars()
+                        .filter(each -> each == '/')
+                        .count()
+                + 4;
+        return exhausted(
+                host,
+                "only " + usage.freeInodes() + " inodes are free in " + labels(usage.uses()),
+                "the disk at " + usage.mountPoint() + " is out of inodes, so it takes no new files",
+                "sudo find " + Command.quote(usage.mountPoint()) + " -xdev | sed 's,/[^/]*$,,' | cut -d / -f 1-" + depth
+                        + " | uniq -c | sort -n | tail",
+                "That lists the directories with the most files. Remove those that are not needed, or enlarge the disk.");
+    }
+
+    private static Problem exhausted(String host, String message, String detail, String search, String remedy) {
+        return Problem.error(
+                "disk",
+                Problem.Subject.of(Problem.SubjectKind.HOST, host),
+                message,
+                detail,
+                List.of(new NextStep.RunOnHost(host, search), new NextStep.Manual(remedy)));
+    }
+
+    private static String labels(List<Use> uses) {
+        List<String> labels = uses.stream().map(Use::label).toList();
+        return labels.size() == 1
+                ? labels.getFirst()
+                : String.join(", ", labels.subList(0, labels.size() - 1)) + " and " + labels.getLast();
+    }
 
     /** Returns the problems that prevent an engine from working. */
     static List<Problem> errors(String host, HostInspection inspection) {

@@ -3,6 +3,7 @@ package io.skep.provision.doctor;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,6 +44,8 @@ public final class SimulatedInspection {
                     .map(name -> "unresolved " + name.group() + "\n")
                     .collect(Collectors.joining());
             return Optional.of(new CommandResult(0, engineLines + hostLines + nameLines, ""));
+        } else if (line.startsWith(HostDisks.COMMAND_PREFIX)) {
+            return Optional.of(new CommandResult(0, disks(line, diskFull), ""));
         } else if (line.equals(ContainerNetworking.COMMAND.line())) {
             return Optional.of(new CommandResult(0, "", ""));
         } else if (line.startsWith(PortScripts.RECEIVER_PREFIX)) {
@@ -57,6 +60,15 @@ public final class SimulatedInspection {
                     ""));
         }
         return Optional.empty();
+    }
+
+    /** A simulated host has one file system. Its volumes count as part of the data root. */
+    private static String disks(String line, boolean full) {
+        String figures = " 1024 41943040 %1$d %1$d 2621440 2000000 /\n".formatted(full ? 1024 : 20971520);
+        return Arrays.stream(line.substring(HostDisks.COMMAND_PREFIX.length()).split(" ", -1))
+                .map(name -> "=absent volume/" + name + "\n")
+                .collect(Collectors.joining(
+                        "", "=absent containerd\n=measured data" + figures + "=measured root" + figures, ""));
     }
 
     /** Adds the host's clock reading to a response if the command is the inspection command. */

@@ -22,6 +22,8 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
         for (HostHealth host : remedies.hosts()) {
             byName.put(host.name(), host);
             HostCondition condition = host.condition();
+            // A full disk comes first, because it may be the cause of the rest.
+            diskProblems(host).forEach(problem -> problems.add(problem.withSubject(host.subject())));
             condition
                     .severity()
                     .ifPresent(severity -> problems.add(new Problem(
@@ -54,6 +56,12 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
         return problems;
     }
 
+    private List<Problem> diskProblems(HostHealth host) {
+        return inputs.probe(host.address())
+                .map(probe -> probe.disks().problems(remedies.argument(host)))
+                .orElse(List.of());
+    }
+
     /**
      * Returns whether a finding of {@code doctor} only repeats what the host's condition reports. The condition is
      * preferred, because its next steps take the rest of the swarm into account.
@@ -61,6 +69,7 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
     private boolean repeats(Problem finding, HostHealth host) {
         return switch (finding.check()) {
             case "reach" -> host.condition().isError() || host.condition() == HostCondition.CHANGING;
+            case "disk" -> diskProblems(host).stream().anyMatch(Problem::isError);
             case "swarm" ->
                 HealthInputs.isCreated(inputs.state(), host.address().node());
             default -> false;

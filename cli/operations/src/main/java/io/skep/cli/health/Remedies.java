@@ -132,7 +132,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
      * Returns the argument that names a host in a command. That is its label, or its full address if another host has
      * the same text as its name or label.
      */
-    private String argument(HostHealth host) {
+    String argument(HostHealth host) {
         String label = host.address().label();
         return hosts.stream()
                         .anyMatch(other -> !other.address().equals(host.address())

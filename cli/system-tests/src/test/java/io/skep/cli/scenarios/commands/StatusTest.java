@@ -53,6 +53,23 @@ class StatusTest extends FleetFixture {
     }
 
     @Test
+    void names_a_full_disk_as_doctor_does_and_takes_it_for_no_drift() {
+        skep.run("apply", "-auto-approve");
+        world.fillDisk("m-2", true);
+        String problem = "m-2: only 1 MB of disk space is free in the engine's data root";
+
+        assertThat(expect(0, "status").out()).contains("Error: " + problem, "the disk at / is full");
+        assertThat(expect(0, "status", "-prometheus").out())
+                .contains("check=\"disk\",subject=\"m-2\"} 1")
+                .containsPattern("skep_resources_drifted\\{.*} 0");
+        assertThat(expect(1, "doctor").out()).containsOnlyOnce(problem);
+        expect(0, "plan", "-detailed-exitcode");
+
+        world.fillDisk("m-2", false);
+        assertThat(expect(0, "status").out()).doesNotContain("disk");
+    }
+
+    @Test
     void reports_a_manager_that_is_down() {
         skep.run("apply", "-auto-approve");
         world.cut("m-2", Duration.ofHours(1));
