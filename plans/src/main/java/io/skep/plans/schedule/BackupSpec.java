@@ -42,6 +42,7 @@ public record BackupSpec(
         Optional<List<String>> load,
         Optional<String> service,
         boolean stop,
+        Optional<Duration> stopGracePeriod,
         Optional<Drill> drill,
         Optional<Ping> ping) {
 
@@ -61,6 +62,15 @@ public record BackupSpec(
      * Defines the shell function that backups use to find data in anonymous volumes beside a declared volume.
      */
     public static final String ANONYMOUS_VOLUMES = Scripts.load(BackupSpec.class, "anonymous.sh");
+
+    /** Defines the shell function {@code watch}, which ends a restic that makes no progress, and says why. */
+    public static final String WATCH = Scripts.load(BackupSpec.class, "watch.sh");
+
+    /** The time that a backup with {@code stop} gives each container at least. */
+    public static final Duration LEAST_GRACE = Duration.ofMinutes(5);
+
+    /** The field that a backup with {@code stop} gets from a service whose tasks need more than {@link #LEAST_GRACE}. */
+    public static final String STOP_GRACE_PERIOD = "stop_grace_period";
 
     private static final Type TEXT = new Type.Text();
     private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
@@ -125,7 +135,9 @@ public record BackupSpec(
     public static final Schema SCHEMA = BLOCK.withAttributes(List.of(
             Attribute.required(Kinds.HOST, new Type.Reference(Kinds.HOST), "The volume's host.")
                     .replacing(),
-            Attribute.required(Kinds.VOLUME, TEXT, "The volume's name.").replacing()));
+            Attribute.required(Kinds.VOLUME, TEXT, "The volume's name.").replacing(),
+            Attribute.optional(
+                    STOP_GRACE_PERIOD, new Type.Duration(), "The longest grace period of the services that stop.")));
 
     private static final SpecReader<BackupSpec> READER = SpecReader.of(BackupSpec.class, SCHEMA);
 

@@ -6,6 +6,9 @@ export LC_ALL=C TZ=UTC HOME="${HOME:-/root}"
 name=$1 series=$2 time=$3 seals=$4
 trap : HUP PIPE
 
+# No call moves much data, and storage that hangs must not keep the loop below running for ever.
+restic() { timeout 180 restic "$@"; }
+
 # The marker comes first, because it does not need the repository alone.
 end_series() {
     found=$(restic snapshots --no-lock --compact --host "$SKEP_TOPOLOGY" --tag "$name:ended,series:$series") || return

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param lastEmpty when a backup last found no files, unless a good one has followed
  * @param runningSince when the run in progress began, if there is one
  * @param failure why the last run failed, if it did
+ * @param trouble what keeps the run in progress from working, if anything
  * @param outdated whether the script is that of skep 0.3.0, which counts every snapshot as good
  */
 public record BackupRecord(
@@ -38,6 +39,7 @@ public record BackupRecord(
         Optional<Instant> lastEmpty,
         Optional<Instant> runningSince,
         Optional<String> failure,
+        Optional<String> trouble,
         boolean outdated) {
 
     private static final Duration TOLERANCE = Duration.ofHours(1);
@@ -51,6 +53,7 @@ public record BackupRecord(
             date -r "/etc/skep/timers/$1" '+installed %s' 2> /dev/null
             if grep -qsxF "$2" "/etc/skep/timers/$1"; then echo 'outdated script'; fi
             if started=$(readlink "$run/started") && [ -d "/proc/${started% *}" ]; then echo "running ${started#* }"
+              if text=$(readlink "$run/trouble"); then printf 'trouble %s\\n' "$text"; fi
             elif value started > /dev/null; then echo 'failure it was interrupted'
             fi
             for each in good empty failure; do if text=$(value $each); then printf '%s %s\\n' $each "$text"; fi; done
@@ -121,6 +124,7 @@ public record BackupRecord(
                 time(text, "empty"),
                 time(text, "running"),
                 value(text, "failure"),
+                value(text, "trouble"),
                 value(text, "outdated").isPresent());
     }
 

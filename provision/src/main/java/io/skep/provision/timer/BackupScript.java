@@ -9,6 +9,7 @@ import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
 import io.skep.provision.engine.daemon.EngineFiles;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The scripts that back up a declared volume and run its drill. They leave the records that {@link BackupRecord} reads. */
@@ -20,11 +21,22 @@ final class BackupScript {
     private static final String BACKUP = SERIES + Scripts.load(BackupScript.class, "backup.sh");
     private static final String DRILL = SERIES + Scripts.load(BackupScript.class, "drill.sh");
 
-    /** The SHA-256 of what skep 0.5.0 wrote in place of {@link #BACKUP}. */
-    private static final String BACKUP_OF_0_5 = "857664dedb1c3ecaa0197102f3e967617c9d1be01bef5eca6d088347eb4ffbfc";
+    private static final String RESTIC = BackupSpec.WATCH + Scripts.load(BackupScript.class, "restic.sh");
 
-    /** The SHA-256 of what skep 0.4.0 and 0.5.0 wrote in place of {@link #DRILL}. */
-    private static final String DRILL_OF_0_5 = "dd44c36b310dd099faac356108e4c1f90559786a01af949f601d494c37b9e47d";
+    /** The SHA-256 of what skep 0.4.0 to 0.6.0 wrote in place of {@link #RESTIC}, without and with pings. */
+    private static final Set<String> EARLIER_RESTIC = Set.of(
+            "eabcab732e9ed4806264aa55fd555c1c086bcbe2d326a8701df4c36065460cc1",
+            "147ec1ae2473e446f21515bb9bdcc0382942c358aabf9e5e483343e76a123f41");
+
+    /** The SHA-256 of what skep 0.5.0 and 0.6.0 wrote in place of {@link #BACKUP}. */
+    private static final Set<String> EARLIER_BACKUP = Set.of(
+            "857664dedb1c3ecaa0197102f3e967617c9d1be01bef5eca6d088347eb4ffbfc",
+            "fcf35eaec00d32c11320012bc0e9a4f5d03d19ab85396c14986d7c6d288820b2");
+
+    /** The SHA-256 of what skep 0.4.0 and 0.5.0, and then 0.6.0, wrote in place of {@link #DRILL}. */
+    private static final Set<String> EARLIER_DRILL = Set.of(
+            "dd44c36b310dd099faac356108e4c1f90559786a01af949f601d494c37b9e47d",
+            "1c15565a9d338818b27f2be28e6b9f07e46ffc018a039fc25091eb38a8057ca9");
 
     /** The SHA-256 of the end of the file that skep 0.4.0 wrote, from its {@code backup.sh} on. */
     private static final String DIGEST_OF_0_4 = "22cf7c62b088d879ee63a87ad1184f59ed16464ba0dc838a572d7f9986013f06";
@@ -67,7 +79,10 @@ final class BackupScript {
                                         Command.quoteAll(spec.command()))
                         + BackupSpec.ANONYMOUS_VOLUMES
                         + BACKUP,
-                "manual_seconds=" + spec.retention().manualLife().toSeconds() + "\nback_up");
+                spec.stopGracePeriod()
+                                .map(grace -> "stop_seconds=" + Math.ceilDiv(grace.toMillis(), 1000) + "\n")
+                                .orElse("")
+                        + "manual_seconds=" + spec.retention().manualLife().toSeconds() + "\nback_up");
         return Stream.concat(Stream.of(backup), spec.drill().map(drill -> drill(spec, drill)).stream())
                 .toList();
     }
@@ -81,23 +96,36 @@ final class BackupScript {
             return true;
         }
         String current = TimerFile.render(script);
+        String restic = current.contains(RESTIC) ? RESTIC : TimerPing.complete(RESTIC, /* pings= */ false);
+        int resticStart = current.indexOf(restic);
         int start = current.lastIndexOf(SERIES);
-        if (!file.startsWith(current.substring(0, start))) {
+        // What depends on the spec stands before and after the code for restic, and at the end.
+        String settings = current.substring(resticStart + restic.length(), start);
+        int settingsStart = file.indexOf(settings, resticStart);
+        if (!file.startsWith(current.substring(0, resticStart))
+                || settingsStart < 0
+                || !EARLIER_RESTIC.contains(TimerCommands.digest(file.substring(resticStart, settingsStart)))) {
             return false;
         }
         boolean isDrill = current.startsWith(DRILL, start);
-        String code = file.substring(start);
+        String code = file.substring(settingsStart + settings.length());
         String call = current.substring(start + (isDrill ? DRILL : BACKUP).length());
         if (code.endsWith(call)) {
             String functions = code.substring(0, code.length() - call.length());
-            return TimerCommands.digest(functions).equals(isDrill ? DRILL_OF_0_5 : BACKUP_OF_0_5);
+            return (isDrill ? EARLIER_DRILL : EARLIER_BACKUP).contains(TimerCommands.digest(functions));
         }
         return !isDrill && TimerCommands.digest(code).equals(DIGEST_OF_0_4);
     }
 
+    /** Returns whether a script of this or an earlier release fails once its series has ended, as since 0.6.0. */
+    static boolean stopsAtSeriesEnd(String file) {
+        return file.contains(SERIES);
+    }
+
     /**
      * Replaces the host's backup script if an earlier release wrote it. Before 0.5.0, it treats every backup as a
-     * scheduled one, so it would apply {@code keep} and expire snapshots after a manual backup too.
+     * scheduled one, so it would apply {@code keep} and expire snapshots after a manual backup too. Up to 0.6.0,
+     * it waits for the storage without a limit.
      */
     static void update(Connection connection, Address host, BackupSpec spec)
             throws RemoteException, InterruptedException {
@@ -137,7 +165,7 @@ final class BackupScript {
         return new TimerScript(
                 timer,
                 Cron.parse(schedule, spec.timeZone()),
-                settings + RECORDS + TimerPing.complete(Scripts.load(BackupScript.class, "restic.sh"), pings) + code,
+                settings + RECORDS + TimerPing.complete(RESTIC, pings) + code,
                 function + " \"$@\"\n",
                 /* queues= */ true);
     }

@@ -89,6 +89,11 @@ public final class BackupType extends TimerType implements Diffing {
     }
 
     @Override
+    boolean isEquivalent(String file) {
+        return BackupScript.stopsAtSeriesEnd(file);
+    }
+
+    @Override
     Entries outputsOfCurrentScripts() {
         return Entries.NONE.with(SeriesEnd.TIMER_STOPS, Values.bool(true));
     }

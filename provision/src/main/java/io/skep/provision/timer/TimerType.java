@@ -45,6 +45,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     /** Which release's scripts for a spec a host has. */
     private enum Match {
+        /** This release's, or ones that {@link #isEquivalent} accepts. */
         CURRENT,
         EARLIER_RELEASE,
         NONE
@@ -90,6 +91,11 @@ public abstract class TimerType extends OnHostType implements Pinning {
     /** Returns what the state records of a host that has this release's scripts, for the day that it does not answer. */
     Entries outputsOfCurrentScripts() {
         return Entries.NONE;
+    }
+
+    /** Returns whether a file of an earlier release has the outputs of the current one, and no plan needs to replace it. */
+    boolean isEquivalent(String file) {
+        return false;
     }
 
     private TimerCommands commands(Entries spec) {
@@ -150,11 +156,12 @@ public abstract class TimerType extends OnHostType implements Pinning {
         Match match = Match.CURRENT;
         for (TimerScript script : scripts) {
             if (!TimerCommands.digest(TimerFile.render(script)).equals(digests.get(script.name()))) {
-                if (!isFromEarlierRelease(
-                        EngineFiles.readText(host, TimerCommands.DIRECTORY + script.name()), script)) {
+                String file = EngineFiles.readText(host, TimerCommands.DIRECTORY + script.name());
+                if (!isFromEarlierRelease(file, script)) {
                     return Match.NONE;
+                } else if (!isEquivalent(file)) {
+                    match = Match.EARLIER_RELEASE;
                 }
-                match = Match.EARLIER_RELEASE;
             }
         }
         return match;

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154,SC2046,SC2086,SC2034
 # Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep, $drills and $service are the
-# settings of the backup block, and dump runs its command, if $dumps.
+# settings of the backup block, and dump runs its command, if $dumps. $stop_seconds is set if a task may take over 5 minutes to stop.
 #
 # A backup that skep asks for is a manual one, or the last one before the volume is removed. Its snapshot has the tag run:manual. It
 # neither counts for $keep nor applies it, and a scheduled backup removes it once it is $manual_seconds old.
@@ -12,7 +12,8 @@
 # A link that each backup updates, so that the data can be put back without the engine.
 volume=$state/volume aside=false others='' stopped='' skipped=false
 
-lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && flock "$@" 8; }
+# Takes the lock with this flock command.
+lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && "$@" 8; }
 
 put_back() {
     [ -d "$volume/stopped/_data" ] || return 0
@@ -59,6 +60,7 @@ run_dump() {
     echo "running the command in $task"
     record dumping "$now"
     run_command "the command in $task" dump
+    [ "$status" != 124 ] || [ $(($(date +%s) - now)) -lt 86400 ] || failure="the command in $task did not end within a day"
     [ "$status" = 0 ] || exit 1
     erase dumping
     touch "$state/dumped.new" 2> /dev/null || :
@@ -103,6 +105,7 @@ await_services() {
 # The repository is opened first, so that the service does not wait for its lock. A container may just be starting.
 stop_tasks() {
     try cat config > /dev/null
+    stop_seconds=${stop_seconds:-300}
     failure='the tasks cannot be stopped'
     if ! $last_one; then
         require_room_for_task
@@ -116,8 +119,8 @@ stop_tasks() {
     running=$(users)
     others=$(echo "$running" | sed -n 's/ $//p')
     running=$(echo "$running" | cut -d ' ' -f 1)
-    echo 'stopping the containers that mount the volume'
-    [ -z "$running" ] || docker stop -t 300 $running > /dev/null || :
+    echo "stopping the containers that mount the volume, which may take up to $stop_seconds seconds"
+    [ -z "$running" ] || (patience=$((stop_seconds + 60)); docker stop -t $stop_seconds $running > /dev/null) || :
     running=$(users)
     [ -z "$running" ]
     cd stopped || exit
@@ -135,7 +138,7 @@ save() {
     [ -n "$outside$(find_first ! -type d)" ] || reason=empty
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
-    began=$(date +%s)
+    began=$(date +%s) invested=true
     try backup --host "$topology" --tag "$name:$reason$series$marks$($skipped && echo ,at-rest)" _data
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
@@ -189,13 +192,18 @@ back_up() { # [now [manual|last LINEAGE]]
     begin "$@"
     failure='the volume cannot be prepared'
     [ "$(readlink "$volume")" = "$root/volumes/$name" ] || { ln -sfn "$root/volumes/$name" "$volume"; sync "$state"; }
-    lock -n || { echo "waiting for a copy or a restore of $name to end"; flock 8; }
+    if ! lock flock -n; then
+        echo "waiting for a copy or a restore of $name to end"
+        lock timeout 86400 flock || fail "a copy or a restore of $name has not ended within a day"
+    fi
     put_back
     case $(readlink "$volume/skep-copy") in [1-9]*) ;; *) fail 'this host has no complete copy of the volume' ;; esac
     [ ! -L "$volume/_data" ] || fail "$root/volumes/$name/_data is a symbolic link, and restic would save only the link. Put the files there, or move the engine's data_root"
     read_series
     unlock
     require_open_series
+    # This writes a lock, so it finds storage that takes nothing before the command runs.
+    if $dumps || ! $stop; then try cat config > /dev/null; fi
     cd -P "$volume" || exit
     if $last_one; then prepare_last; elif $dumps; then run_dump; fi
     save
@@ -232,5 +240,5 @@ back_up() { # [now [manual|last LINEAGE]]
 
 # This runs every minute, because a power loss can leave the data aside.
 if [ -d "$volume/stopped/_data" ]; then
-    (lock -n || exit 0; put_back; start_keeper)
+    (lock flock -n || exit 0; put_back; start_keeper)
 fi

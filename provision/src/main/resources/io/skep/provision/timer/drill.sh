@@ -43,6 +43,8 @@ copy_task() {
 
 # The scratch volume shares its disk with the service, which must not run out of space.
 restore() {
+    try cat config > /dev/null
+    invested=true
     try stats --no-lock --json --mode restore-size "$newest" > /dev/null
     size=$(sed -n 's/.*"total_size":\([0-9]*\).*/\1/p' "$run/log")
     free=$(df -Pk "$root/volumes" | awk 'NR == 2 { print $4 }')
@@ -100,9 +102,7 @@ drill() { # [now]
     begin "$@"
     # A backup that is due in the same minute comes first.
     $manual || sleep 5
-    failure='the backup cannot be awaited'
-    mkdir -p "${run%-drill}"
-    flock -n "${run%-drill}/lock" true || { echo 'waiting for the backup to end'; flock "${run%-drill}/lock" true; }
+    await_run "${run%-drill}" 'the backup' || fail 'the backup has not ended within a day'
     read_series
     unlock
     require_open_series

@@ -15,6 +15,8 @@ tasks() { containers --filter "label=com.docker.swarm.service.name${service:+=$s
 finish() {
     trap '' HUP INT TERM PIPE
     set +e
+    end_watched
+    rm -f "$run/trouble"
     clean_up
     if [ -n "$failure" ]; then record failure "$failure"; else erase failure; fi
     erase started
@@ -32,6 +34,7 @@ begin() { # [now]
     # The user's command may print anything.
     chmod 700 "$run"
     : > "$run/log"
+    rm -f "$run/trouble"
     trap finish EXIT
     trap 'fail "it was interrupted"' HUP INT TERM PIPE
     record started "$$ $now"
@@ -39,7 +42,7 @@ begin() { # [now]
     topology=$(. "$backups/environment"; printf %s "$SKEP_TOPOLOGY")
     choose_lock_name
     failure='the engine does not respond'
-    root=$(docker info --format '{{.DockerRootDir}}')
+    root=$(patience=60; docker info --format '{{.DockerRootDir}}')
     [ -n "$root" ]
 }
 
@@ -49,10 +52,29 @@ read_series() {
     series=${series:+,series:$series}
 }
 
-# Runs a command, and sets $status. Its output is also in $run/log.
-logged() {
-    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tee "$run/log"
-    status=$(cat "$run/status")
+# Runs restic with these arguments, and sets $status. Its output is also in $run/log.
+logged() { watch "$run/log" in_repository "$@"; }
+
+# The record is in memory only, because it describes a run in progress.
+report_trouble() {
+    rm -f "$run/trouble"
+    [ -z "$1" ] || { ln -s -- "$1" "$run/trouble" || :; echo "warning: restic is waiting, because $1" >&2; }
+}
+
+# Waits for at most a day until a timer's run has ended, and says what that run waits for.
+await_run() { # DIRECTORY DESCRIPTION
+    mkdir -p "$1"
+    flock -n "$1/lock" true && return
+    echo "waiting for $2 to end"
+    read_clock
+    give_up=$((clock + 86400)) heard=''
+    until timeout 5 flock "$1/lock" true; do
+        news=$(readlink "$1/trouble") || news=
+        [ -z "$news" ] || [ "$news" = "$heard" ] || echo "warning: $2 is waiting, because $news"
+        heard=$news
+        read_clock
+        [ "$clock" -lt $give_up ] || return 1
+    done
 }
 
 # Runs the user's command. If it fails, prints the end of its output, indented. All of it may be too much for the memory.
@@ -96,13 +118,14 @@ is_damaged() {
 }
 
 # The second call is for the locks of a restic that was run by hand on this host.
-unlock() { try unlock; (lock_name=; logged in_repository unlock); }
+unlock() { try unlock; own_name=$lock_name lock_name=; logged unlock; lock_name=$own_name; }
 
 # Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes. Any failure ends
 # the script, except that of a restore from a damaged repository.
 try() {
     failure="restic $1 failed" limit=$(($(date +%s) + wait)) passes=1
-    while logged in_repository "$@"; judge "$1"; [ "$status" != 0 ]; do
+    while logged "$@"; judge "$1"; [ "$status" != 0 ]; do
+        [ -z "$cause" ] || fail "restic $1: $cause"
         if [ "$status" = 3 ] && [ "$1" = backup ]; then
             # Another pass reads only what has changed, and finds the new names.
             if [ $passes -lt 3 ] && only_vanished; then passes=$((passes + 1)); continue; fi
@@ -114,7 +137,7 @@ try() {
             fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || grep ' ' "$run/log" | tail -n 1; } | head -n 1 | cut -c 1-300)"
         fi
         sleep $((3 + $$ % 10))
-        logged in_repository unlock
+        logged unlock
     done
 }
 
@@ -144,3 +167,6 @@ count_tagged() {
     try snapshots --no-lock --compact --host "$topology" --tag "$1" > /dev/null
     count=$(grep -c '^[0-9a-f]\{8\}  ' "$run/log") || :
 }
+
+# A run that skep asks for waits its turn here, because the wait in claim_run has no limit.
+[ "${1:-}" != now ] || await_run "$run" 'the previous run' || { echo 'the previous run has not ended within a day' >&2; exit 1; }

@@ -36,7 +36,7 @@ abstract class BackupScriptFixture {
     @BeforeEach
     void createHost() throws Exception {
         shell = new LocalShell(directory);
-        shell.stub("sleep", "");
+        shell.stub("sleep", "exec /bin/sleep 0.02");
         shell.stub("logger", "echo \"$@\" $(cat) >> " + directory + "/journal");
         shell.stub("docker", """
                 cd "$(dirname "$0")"

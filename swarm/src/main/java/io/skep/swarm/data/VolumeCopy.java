@@ -10,6 +10,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public record VolumeCopy(Address host, String root, String name) {
     /** The shell's name, by which a process list and a simulated host recognize the script. */
     static final String MARKER = "skep-volume";
 
-    private static final String SCRIPT = Scripts.load(VolumeCopy.class, "volume.sh");
+    private static final String SCRIPT = BackupSpec.WATCH + Scripts.load(VolumeCopy.class, "volume.sh");
     private static final Duration COPY_TIMEOUT = Duration.ofDays(7);
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 

@@ -16,6 +16,26 @@ export LC_ALL=C DOCKER_HOST=unix:///var/run/docker.sock HOME="${HOME:-/root}"
 unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION
 volume=$root/$name run=/run/skep-volumes/$name compress=
 
+# A frozen engine never answers. A stop has its own limit, and a removal or a load takes as long as its data needs.
+docker() {
+    case "$1 ${2-}" in
+    'stop '* | 'run --rm') command docker "$@" ;;
+    'rm '* | 'volume rm') timeout 86400 docker "$@" ;;
+    *) timeout 600 docker "$@" || { set -- $?; [ "$1" != 124 ] || echo 'the engine does not respond' >&2; return "$1"; } ;;
+    esac
+}
+
+# Runs restic under the watch that skep puts in front of this script.
+report_trouble() { [ -z "$1" ] || echo "warning: restic is waiting, because $1" >&2; }
+# shellcheck disable=SC2154
+watched_restic() { # LOG ARGUMENT...
+    log=$1
+    shift
+    trap end_watched EXIT
+    watch "$log" restic "$@"
+    [ -z "$cause" ] || die "restic $1: $cause"
+}
+
 say() { printf '=%s %s\n' "$1" "${2-}"; }
 say_each() { for each in $2; do say "$1" "$each"; done; }
 die() { printf '%s\n' "$1" >&2; exit 1; }
@@ -111,7 +131,7 @@ begin() {
     trap : HUP PIPE
     (umask 077; mkdir -p "$run")
     exec 9> "$run/lock"
-    flock -n 9 || { echo "waiting for a copy or a backup of $name to end" >&2; flock 9; }
+    flock -n 9 || { echo "waiting for a copy or a backup of $name to end" >&2; timeout 86400 flock 9 || die "a copy or a backup of $name has not ended within a day"; }
     choose_incoming
     # A backup that stops the service moves the data here, and leaves a link.
     if [ -d "$volume/stopped/_data" ]; then
@@ -247,7 +267,8 @@ read | measure)
     say_each label "$(labels "$name")" ;;
 inventory | copies) # of every volume. The second also measures the old copies.
     for old in $(old_copies '*'); do say_copy "$old" "$(if [ "$action" = copies ]; then bytes "$old"; else echo 0; fi)"; done
-    for marker in $(find "$root" -maxdepth 2 -name skep-copy 2> /dev/null | sort); do
+    # find would look at each _data, which may be a hung mount.
+    for marker in $(set +f; printf '%s\n' "$root"/*/skep-copy); do
         each=${marker%/*} timer=false
         [ ! -e "/etc/skep/timers/volume-${each##*/}.backup" ] || timer=true
         # A copy may be renamed meanwhile.
@@ -387,8 +408,10 @@ size) # SNAPSHOT, and the repository's settings as for restore
     command -v restic > /dev/null || die 'restic is not installed'
     eval "$(cat)"
     choose_incoming
-    stats=$(restic stats --no-lock --json --mode restore-size "$1")
-    say size "$(printf '%s\n' "$stats" | sed -n 's/.*"total_size":\([0-9]*\).*/\1/p')"
+    (umask 077; mkdir -p "$run")
+    watched_restic "$run/stats" stats --no-lock --json --mode restore-size "$1" > /dev/null
+    [ $status = 0 ] || die "$(cat "$run/stats")"
+    say size "$(sed -n 's/.*"total_size":\([0-9]*\).*/\1/p' "$run/stats")"
     say_free ;;
 restore) # SNAPSHOT. The repository's settings arrive on standard input, so that no process list shows them.
     command -v restic > /dev/null || die 'restic is not installed'
@@ -397,13 +420,13 @@ restore) # SNAPSHOT. The repository's settings arrive on standard input, so that
     stage $(labels "$name")
     rmdir "$incoming/_data"
     # A lock may be that of a host that is lost. If a prune does run, it can only make this fail. Each host sets its own SELinux labels.
-    {
-        restic restore --no-lock --verify --target "$incoming" "$1" \
-            $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') 2>&1 &&
-            echo 'the download has ended'
-    } | tee "$run/log" >&2
+    # shellcheck disable=SC2034
+    invested=true
+    watched_restic "$run/log" restore --no-lock --verify --target "$incoming" "$1" \
+        $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') >&2
     # Before 0.12, restic exits with 0 after errors.
-    if grep -q '^There were [0-9]* errors' "$run/log" || ! grep -qx 'the download has ended' "$run/log"; then exit 1; fi
+    if [ $status != 0 ] || grep -q '^There were [0-9]* errors' "$run/log"; then exit 1; fi
+    echo 'the download has ended' >&2
     { [ -d "$incoming/_data" ] && [ ! -L "$incoming/_data" ]; } || { rm -f "$incoming/_data"; die "the snapshot $1 does not hold the files of a volume"; } ;;
 load) # MOUNTS, each SUBPATH:TARGET, and then arguments of `docker run`. The container's environment arrives on standard input.
     environment=$(cat) mounts=$1

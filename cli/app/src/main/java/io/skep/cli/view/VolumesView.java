@@ -102,7 +102,7 @@ public record VolumesView(Instant now) {
         if (timer.record().isEmpty()) {
             return timer.lastGood().isPresent() ? last : timer.hasNoGoodSnapshot() ? "none" : "unknown";
         } else if (timer.runningSince().isPresent()) {
-            return last + " (one is running)";
+            return last + (timer.trouble().isPresent() ? " (one is stuck)" : " (one is running)");
         } else if (timer.failure().isPresent()) {
             return last + " (the last one failed)";
         } else if (timer.missed().isPresent()) {

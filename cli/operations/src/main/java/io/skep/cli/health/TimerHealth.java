@@ -54,6 +54,11 @@ public record TimerHealth(
         return record.flatMap(BackupRecord::failure);
     }
 
+    /** Returns what keeps the run in progress from working, such as full storage. */
+    public Optional<String> trouble() {
+        return record.flatMap(BackupRecord::trouble);
+    }
+
     public Optional<Instant> runningSince() {
         return record.flatMap(BackupRecord::runningSince);
     }
@@ -72,13 +77,23 @@ public record TimerHealth(
     Optional<Problem> problem(String action, String volume, Address host, boolean installed) {
         Subject subject = Subject.of(SubjectKind.VOLUME, volume);
         List<NextStep> again = List.of(NextStep.skep("volume", action, volume));
-        if (failure().isPresent()) {
+        if (trouble().isPresent()) {
+            return Optional.of(Problem.warning(
+                    "backup",
+                    subject,
+                    "The running " + action + " of volume " + volume + " is stuck",
+                    trouble().get(),
+                    Problem.manual(
+                            "Check that the repository's storage has free space, and that " + host.label()
+                                    + " can use it. If the " + action + " has failed by then, repeat it.",
+                            again)));
+        } else if (failure().isPresent()) {
             return Optional.of(Problem.warning(
                     "backup",
                     subject,
                     "The last " + action + " of volume " + volume + " failed",
                     failure().get(),
-                    Problem.manual("Fix the cause on " + host.label() + ".", again)));
+                    Problem.manual("Fix the cause, on " + host.label() + " or in the repository's storage.", again)));
         } else if (record.isEmpty() && installed) {
             return Optional.of(Problem.warning(
                     "backup",

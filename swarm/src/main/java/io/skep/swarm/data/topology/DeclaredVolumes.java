@@ -84,6 +84,7 @@ public final class DeclaredVolumes {
         }
         services().forEach(this::constrain);
         volumes.forEach(this::checkBackupUsers);
+        volumes.forEach(volume -> BackupGrace.add(resources, volume, services()));
         VolumePrograms.add(resources, volumes, directives);
         return resources;
     }

@@ -56,6 +56,27 @@ class BackupsTest extends FleetFixture {
     }
 
     @Test
+    void a_backup_that_stops_a_service_follows_its_grace_period_beyond_five_minutes() throws IOException {
+        String topology = TOPOLOGY.replace("backup {", "backup {\n stop = true") + """
+                service "db" {
+                  image             = "db:1"
+                  stop_grace_period = "5m"
+                  mount {
+                    source = volume.db.name
+                    target = "/data"
+                  }
+                }
+                """;
+        apply(topology);
+
+        assertThat(apply(topology.replace("5m", "20m")))
+                .contains("backup.db will be updated", "+ stop_grace_period = \"20m\"");
+        run(0, "plan -detailed-exitcode");
+        assertThat(apply(topology)).contains("backup.db will be updated");
+        run(0, "plan -detailed-exitcode");
+    }
+
+    @Test
     void changed_credentials_are_an_update_or_drift_and_are_never_shown() throws IOException {
         password = "hunter-second";
         assertThat(run(0, "status")).doesNotContain("backup.db");

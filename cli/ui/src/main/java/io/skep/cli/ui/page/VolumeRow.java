@@ -55,7 +55,9 @@ record VolumeRow(
                     : timer.failure().isPresent() ? "failed" : timer.missed().isPresent() ? "late" : "";
             Optional<Instant> last = timer.lastGood();
             if (timer.runningSince().isPresent()) {
-                return new BackupCell(last, "running", Tone.BUSY);
+                return timer.trouble().isPresent()
+                        ? new BackupCell(last, "stuck", Tone.WARNING)
+                        : new BackupCell(last, "running", Tone.BUSY);
             }
             return trouble.isEmpty()
                     ? new BackupCell(

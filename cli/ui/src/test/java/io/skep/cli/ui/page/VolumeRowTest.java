@@ -69,8 +69,9 @@ class VolumeRowTest {
         Cron daily = Cron.parse("@daily", "UTC");
         Optional<Instant> good = Optional.of(Instant.EPOCH);
         Optional<Instant> none = Optional.empty();
-        BackupRecord failed = new BackupRecord(good, good, none, none, Optional.of("no space"), false);
-        BackupRecord passed = new BackupRecord(good, good, none, none, Optional.empty(), false);
+        BackupRecord failed =
+                new BackupRecord(good, good, none, none, Optional.of("no space"), Optional.empty(), false);
+        BackupRecord passed = new BackupRecord(good, good, none, none, Optional.empty(), Optional.empty(), false);
         List<VolumeHealth> declared = List.of(
                 new VolumeHealth(
                         Address.parse("volume.db"),
