@@ -14,6 +14,7 @@ import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.node.membership.LeaveSwarm;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +61,9 @@ public record DrainNode(Address address) implements ClusterStep {
                     () -> Managers.executeOnce(context, manager -> activeTasks(manager, id.get())),
                     List::isEmpty,
                     SwarmTask::describe);
-        } else {
+        } else if (Managers.execute(context, manager -> LeaveSwarm.unmanagedServices(context, manager))
+                .isEmpty()) {
+            // Leaving kills the last node's tasks. With another's services the node refuses to leave, so they run on.
             GracePeriods.stopSlowTasks(context, address, id.get());
         }
         return Entries.NONE;
