@@ -59,9 +59,8 @@ final class HostImage {
         if (substitute.isEmpty()) {
             settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(parent, settings.suite(), suite)));
         }
-        String image = layers.isEmpty()
-                ? substitute.orElse(parent)
-                : layers.getLast().image();
+        String image =
+                layers.isEmpty() ? substitute.orElse(parent) : layers.getLast().image();
         if (settings.withEngine().orElse(false)) {
             layers.add(engineLayer(image, settings.suite()));
             image = layers.getLast().image();

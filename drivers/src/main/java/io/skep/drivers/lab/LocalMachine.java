@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param suiteImage the image that {@code ./dev slow --engine} has made for the hosts that set {@code engine_suite}
  * @param nameServer the address of the only name server that new hosts may use, if not those of this machine
  */
-record LocalMachine(boolean isRoot, List<Path> path, Optional<String> baseImage, Optional<String> suiteImage, Optional<String> nameServer) {
+record LocalMachine(
+        boolean isRoot,
+        List<Path> path,
+        Optional<String> baseImage,
+        Optional<String> suiteImage,
+        Optional<String> nameServer) {
 
     static LocalMachine current() {
         String path = Optional.ofNullable(System.getenv("PATH")).orElse("");

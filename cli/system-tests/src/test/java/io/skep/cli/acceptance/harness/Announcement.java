@@ -61,7 +61,8 @@ public record Announcement(JsonNode impact, Set<String> deleted) {
     }
 
     boolean stopsUnit(String host, String unit) {
-        return namesUnit(host, unit, "stop") || (ENGINE_UNITS.contains(unit) && deleted.contains(partOf(host, "engine")));
+        return namesUnit(host, unit, "stop")
+                || (ENGINE_UNITS.contains(unit) && deleted.contains(partOf(host, "engine")));
     }
 
     private boolean namesUnit(String host, String unit, String effect) {

@@ -43,7 +43,8 @@ public record LivedInHosts(Lab lab, List<String> names) {
     private Map<String, String> runOnAll(String script, Function<String, String> argument) throws InterruptedException {
         Map<String, RunningProcess> processes = new TreeMap<>();
         for (String host : names) {
-            String line = "docker exec -i %s-%s bash -s %s < %s".formatted(lab.topology(), host, argument.apply(host), script);
+            String line = "docker exec -i %s-%s bash -s %s < %s"
+                    .formatted(lab.topology(), host, argument.apply(host), script);
             processes.put(host, new LocalCommand(BIN, "sh", "-c", line).start());
         }
         Map<String, String> outputs = new TreeMap<>();

@@ -47,7 +47,10 @@ public final class ServerObserver {
         List<String> changes = new ArrayList<>();
         before.forEach((host, old) -> {
             ServerSnapshot now = last.get(host);
-            List.of(compareUnits(announced, address.apply(host), old, now), compareRoutes(old, now), compareProbes(old, now))
+            List.of(
+                            compareUnits(announced, address.apply(host), old, now),
+                            compareRoutes(old, now),
+                            compareProbes(old, now))
                     .forEach(found -> found.forEach(change -> changes.add(host + ": " + change)));
         });
         return changes;
@@ -62,7 +65,9 @@ public final class ServerObserver {
         }
         old.units().forEach((name, unit) -> {
             // Some units run only at the first boot.
-            if (unit.failed() || (booted && unit.exited()) || PASSING_UNITS.matcher(name).matches()) {
+            if (unit.failed()
+                    || (booted && unit.exited())
+                    || PASSING_UNITS.matcher(name).matches()) {
                 return;
             }
             Unit current = now.units().get(name);
@@ -70,13 +75,17 @@ public final class ServerObserver {
                 if (!announced.stopsUnit(host, name)) {
                     changes.add(name + " stopped");
                 }
-            } else if (!booted && !current.invocation().equals(unit.invocation()) && !announced.restartsUnit(host, name)) {
+            } else if (!booted
+                    && !current.invocation().equals(unit.invocation())
+                    && !announced.restartsUnit(host, name)) {
                 changes.add(name + " restarted");
             }
         });
         now.units().forEach((name, unit) -> {
             Unit earlier = old.units().get(name);
-            if (unit.failed() && (earlier == null || !earlier.failed()) && !PASSING_UNITS.matcher(name).matches()) {
+            if (unit.failed()
+                    && (earlier == null || !earlier.failed())
+                    && !PASSING_UNITS.matcher(name).matches()) {
                 changes.add(name + " failed");
             }
         });

@@ -165,7 +165,8 @@ class ServerObserverTest {
     void notices_a_package_source_that_conflicts_or_is_missing() throws InterruptedException {
         String list = "/etc/apt/sources.list.d/second.list";
 
-        assertThat(changesWhile("sed -n '/file:/s/docker.asc/other.asc/p' /etc/apt/sources.list > " + list, "rm " + list))
+        assertThat(changesWhile(
+                        "sed -n '/file:/s/docker.asc/other.asc/p' /etc/apt/sources.list > " + list, "rm " + list))
                 .singleElement()
                 .asString()
                 .contains("a: apt-get update fails", "Conflicting values");

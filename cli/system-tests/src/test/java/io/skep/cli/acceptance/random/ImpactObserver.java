@@ -84,7 +84,10 @@ final class ImpactObserver {
                     .anyMatch(other -> servicesWithVolumes(other).contains(service));
             if (runsElsewhere && !servicesWithVolumes(now).contains(service)) {
                 note(
-                        announced.entries("left_behind", "service." + service).findAny().isPresent(),
+                        announced
+                                .entries("left_behind", "service." + service)
+                                .findAny()
+                                .isPresent(),
                         host + ": " + service + " left its volume behind");
             }
         }
@@ -115,7 +118,11 @@ final class ImpactObserver {
             boolean dissolves = impact.path("losses")
                     .valueStream()
                     .anyMatch(loss -> loss.path("kind").asString("").equals("swarm"));
-            note(dissolves || announced.drains("host." + host, "remove") || announced.drains("host." + host, "replace"), host + ": the node left the swarm");
+            note(
+                    dissolves
+                            || announced.drains("host." + host, "remove")
+                            || announced.drains("host." + host, "replace"),
+                    host + ": the node left the swarm");
         }
     }
 
@@ -129,14 +136,16 @@ final class ImpactObserver {
             if (old.running()) {
                 untouched.remove("service." + old.service());
                 note(
-                        announced.entries("services", "service." + old.service())
+                        announced
+                                .entries("services", "service." + old.service())
                                 .findAny()
                                 .isPresent(),
                         host + ": a task of " + old.service() + " stopped");
             }
             return;
         }
-        List<String> effects = announced.entries("hosts", "host." + host)
+        List<String> effects = announced
+                .entries("hosts", "host." + host)
                 .flatMap(entry -> entry.path("containers").valueStream())
                 .filter(entry -> entry.path("name").asString("").equals(old.name()))
                 .map(entry -> entry.path("effect").asString(""))
@@ -185,8 +194,10 @@ final class ImpactObserver {
 
     private boolean namesVolume(String host, String name) {
         return Stream.of("volumes", "losses")
-                        .anyMatch(
-                                key -> announced.entries(key, "volume." + name).findAny().isPresent())
+                        .anyMatch(key -> announced
+                                .entries(key, "volume." + name)
+                                .findAny()
+                                .isPresent())
                 || Stream.concat(
                                 announced.entries("hosts", "host." + host),
                                 impact.path("losses").valueStream())

@@ -3,9 +3,9 @@ package io.skep.cli.acceptance.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.harness.Announcement;
-import io.skep.cli.acceptance.harness.ServerObserver;
 import io.skep.cli.acceptance.harness.HostSnapshot;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
+import io.skep.cli.acceptance.harness.ServerObserver;
 import io.skep.cli.acceptance.harness.Skep;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,15 +3,14 @@ package io.skep.cli.acceptance.workflows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.harness.Announcement;
-import io.skep.cli.acceptance.harness.LivedInHosts;
-import io.skep.cli.acceptance.harness.ServerObserver;
-import org.junit.jupiter.api.AfterEach;
 import io.skep.cli.acceptance.harness.BackgroundPoller;
 import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.Lab;
+import io.skep.cli.acceptance.harness.LivedInHosts;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
 import io.skep.cli.acceptance.harness.LocalCommand.RunningProcess;
 import io.skep.cli.acceptance.harness.SecretScanner;
+import io.skep.cli.acceptance.harness.ServerObserver;
 import io.skep.cli.acceptance.harness.Skep;
 import io.skep.plans.testing.Await;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -169,9 +169,14 @@ class WorkflowsTest {
 
     private void createLivedInHosts() throws InterruptedException {
         outputs.add(skep.succeed("apply", "-auto-approve", "-target=host.n"));
-        // The owners' engines have the image store of the topology, because a change of store would hide their containers.
+        // The owners' engines have the image store of the topology, because a change of store would hide their
+        // containers.
         for (String host : HOSTS.subList(1, HOSTS.size())) {
-            lab.exec(host, "sh", "-c", "echo '{\"features\": {\"containerd-snapshotter\": true}}' > /etc/docker/daemon.json");
+            lab.exec(
+                    host,
+                    "sh",
+                    "-c",
+                    "echo '{\"features\": {\"containerd-snapshotter\": true}}' > /etc/docker/daemon.json");
         }
         LivedInHosts hosts = new LivedInHosts(lab, HOSTS);
         hosts.moveIn();
