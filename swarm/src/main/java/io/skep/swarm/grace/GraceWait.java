@@ -26,7 +26,9 @@ public final class GraceWait {
     /** The limit for a task that the managers have forgotten. Its engine still kills it at the end of the real period. */
     private static final Duration UNKNOWN_PERIOD = Duration.ofHours(1);
 
-    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
+    /** A step's progress line repeats its last message, so the time left must be renewed more often than that line. */
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
+
     private static final int MAX_NAMES = 3;
 
     private final ApplyContext context;

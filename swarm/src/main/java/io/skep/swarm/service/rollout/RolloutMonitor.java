@@ -10,6 +10,7 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +65,9 @@ final class RolloutMonitor {
     private List<String> stalledTasks = List.of();
     /** The running tasks that are being watched for the stability period. Any change of the set restarts the period. */
     private Set<String> stableTaskIds = Set.of();
+
+    /** The tasks that were still starting when the swarm had rolled back. */
+    private Set<String> rolledBackTaskIds = Set.of();
 
     private Instant stableSince = Instant.MIN;
     /** When the number of ready tasks last reached a new maximum. The progress timeout counts from here. */
@@ -129,6 +133,9 @@ final class RolloutMonitor {
                         .filter(SwarmTask::isUnschedulable)
                         .map(task -> describeTask(snapshot, task) + ": " + task.error())
                         .collect(Collectors.toSet()));
+        if (snapshot.updateState().equals("rollback_completed") && isStartingPreviousRelease(snapshot, now)) {
+            return new RolloutStatus.InProgress();
+        }
         return switch (snapshot.updateState()) {
             // A paused update stays "paused" even if its tasks start later, so it fails only if tasks are missing.
             case "paused" ->
@@ -167,6 +174,24 @@ final class RolloutMonitor {
      */
     boolean hasStalledTask() {
         return !stalledTasks.isEmpty();
+    }
+
+    /**
+     * Swarm may call a rollback completed before its tasks run. They get one attempt, so that the failure tells truly whether the
+     * previous release serves.
+     */
+    private boolean isStartingPreviousRelease(RolloutSnapshot snapshot, Instant now) {
+        Set<String> starting = snapshot.tasks().stream()
+                .filter(task -> task.isAboutToStart() || isStarting(task))
+                .map(SwarmTask::id)
+                .collect(Collectors.toSet());
+        if (rolledBackTaskIds.isEmpty()) {
+            rolledBackTaskIds = starting;
+            lastProgress = now;
+        }
+        return !Collections.disjoint(starting, rolledBackTaskIds)
+                && stalledTasks.isEmpty()
+                && !now.isAfter(lastProgress.plus(progressTimeout));
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {

@@ -72,6 +72,24 @@ class RolloutMonitorTest {
     }
 
     @Test
+    void gives_the_previous_release_one_attempt_before_it_reports_a_rollback() {
+        SwarmTask assigned = task("t2", 1, "assigned", "running", "");
+        RolloutMonitor recovers = monitor(Set.of());
+        assertThat(recovers.evaluate(updateSnapshot("rollback_completed", assigned), START))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(recovers.evaluate(updateSnapshot("rollback_completed", runningTask("t2", 1)), START.plusSeconds(3)))
+                .isInstanceOfSatisfying(
+                        RolloutStatus.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("1 of 1 tasks are running"));
+
+        RolloutMonitor failsToo = monitor(Set.of());
+        failsToo.evaluate(updateSnapshot("rollback_completed", assigned), START);
+        RolloutSnapshot retrying = updateSnapshot(
+                "rollback_completed", failedTask("t2", 1, "oops"), task("t3", 1, "assigned", "running", ""));
+        assertThat(failsToo.evaluate(retrying, START.plusSeconds(3))).isInstanceOf(RolloutStatus.Failed.class);
+    }
+
+    @Test
     void converges_when_the_tasks_of_a_paused_update_stay_running() {
         RolloutMonitor monitor = monitor(Set.of());
         assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START))
