@@ -8,6 +8,7 @@
 #   - ownerdb.service, which runs with a library that was since replaced, and needrestart, which restarts such services unasked
 #   - ufw, which denies by default, limits SSH, and admits the host's own subnet
 #   - static routes to 10.0.0.0/20, and to the next two ranges that Docker would take. /var/lib/lived-in/machines lists an address that answers in each
+#   - the bridge br0 with two guests, whose traffic the firewall does not see
 #   - systemd-resolved on 127.0.0.53, before the company's name server, which knows db.corp.test and forwards all other names
 #   - a stand-in for Docker's repository in /etc/apt/sources.list: file:/srv/mirror, with its key's fingerprint in /srv/mirror/fingerprint
 #   - the user admin, who logs in with /var/lib/lived-in/admin_key
@@ -83,6 +84,15 @@ while read -r range machine; do
   ip -netns corp address add "\$machine/32" dev lo
   ip route add "\$range" via $link.2 proto static metric 100
 done <$home/machines
+
+# A server without Docker has not loaded br_netfilter.
+[ ! -d /proc/sys/net/bridge ] || echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables
+ip link add br0 up type bridge
+for guest in 1 2; do
+  ip netns add guest\$guest
+  ip link add vnet\$guest up master br0 type veth peer name eth0 netns guest\$guest
+  printf '%s\n' "address add 198.19.255.\$guest/30 dev eth0" 'link set eth0 up' | ip -netns guest\$guest -batch -
+done
 
 # At each boot, the lab's engine resets the hostname and /etc/hosts, and mounts its own resolv.conf.
 [ ! -e $home/hostname ] || hostname --file $home/hostname

@@ -23,6 +23,7 @@ probe_host() {
   while read -r range machine; do
     probe "the way to $range on the host" "${reach[@]}" "$machine"
   done <$home/machines
+  probe 'the way between the guests on br0' nsenter --net=/run/netns/guest1 "${reach[@]}" 198.19.255.2
 }
 
 # probe_container NAME PID RESOLV_CONF: its image may have no programs, so the host's run with its network and resolv.conf.

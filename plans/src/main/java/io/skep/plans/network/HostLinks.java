@@ -51,7 +51,7 @@ public record HostLinks(
                     "/run/dnsmasq/resolv.conf"))
             .then(Command.readOnly("sh", "-c", PRINT_CLIENT));
 
-    private static final Pattern LINK = Pattern.compile("(?m)^\\d+: ([^\\s@:]+)\\S* <.*> mtu (\\d{1,9})");
+    private static final Pattern LINK = Pattern.compile("(?m)^\\d+: ([^\\s@:]+)\\S* <.*> mtu (\\d{1,9})(.*)");
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\d+: +([^\\s@]+)\\S* +inet6? +([^\\s/]+)(/\\d+)?");
     private static final Pattern ROUTE = Pattern.compile("(?m)^(default|[\\d./]+) .*$");
     private static final Pattern NAME_SERVER = Pattern.compile("(?m)^nameserver\\s+(\\S+)");
@@ -62,7 +62,13 @@ public record HostLinks(
     /** A wider route, such as a VPN's 0.0.0.0/1, is a default route in all but name. */
     private static final int WIDEST_NETWORK = 8;
 
-    public record Link(String device, int mtu) {}
+    /** The loopback and link-local addresses. */
+    private static final List<Cidr> LOCAL_RANGES = Stream.of("127.0.0.0/8", "169.254.0.0/16", "::1/128", "fe80::/10")
+            .flatMap(range -> Cidr.parseBlockOrAddress(range).stream())
+            .toList();
+
+    /** A network interface. It {@code hasMaster} if it is a port of a bridge or a bond. */
+    public record Link(String device, int mtu, boolean hasMaster) {}
 
     public record LinkAddress(String device, Cidr address, Cidr subnet) {}
 
@@ -99,7 +105,10 @@ public record HostLinks(
     public static HostLinks parse(String output) {
         return new HostLinks(
                 matches(LINK, output)
-                        .map(link -> new Link(link.group(1), Integer.parseInt(link.group(2))))
+                        .map(link -> new Link(
+                                link.group(1),
+                                Integer.parseInt(link.group(2)),
+                                link.group(3).contains(" master ")))
                         .toList(),
                 matches(ADDRESS, output)
                         .flatMap(match -> toAddress(match).stream())
@@ -156,6 +165,37 @@ public record HostLinks(
                         && route.line().contains(" scope link"))
                 .map(Route::destination)
                 .toList();
+    }
+
+    /** Returns whether the host may have a bridge with guests. */
+    public boolean hasBridgedLink() {
+        return links.stream().anyMatch(Link::hasMaster);
+    }
+
+    /**
+     * Returns the address with which the host probably receives what is sent to {@code translated}: the one that faces the default
+     * route. It is empty if the host has {@code translated} itself, or leaves no doubt because it has only one address.
+     */
+    public Optional<Cidr> addressBehind(Cidr translated) {
+        List<LinkAddress> candidates = withoutDockerBridges().addresses().stream()
+                .filter(candidate -> LOCAL_RANGES.stream().noneMatch(range -> range.contains(candidate.address())))
+                .toList();
+        long families = candidates.stream()
+                .map(each -> each.address().isIpv6())
+                .distinct()
+                .count();
+        long devices = candidates.stream().map(LinkAddress::device).distinct().count();
+        if ((devices <= 1 && candidates.size() == families)
+                || addresses.stream().anyMatch(each -> each.address().equals(translated))) {
+            return Optional.empty();
+        }
+        return routes.stream()
+                .filter(route -> route.isDefault() && route.isInMainTable())
+                .flatMap(route ->
+                        candidates.stream().filter(each -> each.device().equals(route.device())))
+                .map(LinkAddress::address)
+                .filter(address -> address.isIpv6() == translated.isIpv6())
+                .findFirst();
     }
 
     public List<Cidr> subnetsOn(String device) {

@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.provision.doctor.FileSystemUsage.Use;
@@ -37,9 +38,18 @@ final class DiskChecks {
 
     private DiskChecks() {}
 
-    /** Returns an error for each file system that is full or out of inodes, and a warning if some did not answer. */
+    /** Returns an error for each file system that is full, out of inodes or mounted too late, and a warning if some did not answer. */
+    @WithoutEffect("only advises the command")
     static List<Problem> of(String host, HostDisks disks) {
         List<Problem> problems = new ArrayList<>();
+        if (disks.dataRootCovered()) {
+            problems.add(Problem.error(
+                    "disk",
+                    Problem.Subject.of(Problem.SubjectKind.HOST, host),
+                    "the engine started before the disk of its data root was mounted",
+                    "it does not see the images, volumes and swarm on that disk. Restart it before you apply or restore anything",
+                    List.of(new NextStep.RunOnHost(host, "sudo systemctl restart docker"))));
+        }
         for (FileSystemUsage usage : disks.fileSystems()) {
             if (isFull(usage)) {
                 problems.add(full(host, usage));

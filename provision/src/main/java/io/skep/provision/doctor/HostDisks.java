@@ -22,11 +22,12 @@ import java.util.stream.Stream;
  * write would then be drift, and make saved plans stale.
  *
  * @param unanswered what is on a file system that did not answer in time, such as a hung NFS mount
+ * @param dataRootCovered whether a disk was mounted over the data root after the engine had started
  */
-public record HostDisks(List<FileSystemUsage> fileSystems, List<Use> unanswered) {
+public record HostDisks(List<FileSystemUsage> fileSystems, List<Use> unanswered, boolean dataRootCovered) {
 
     /** What is known of a host that was not asked. */
-    public static final HostDisks UNREAD = new HostDisks(List.of(), List.of());
+    public static final HostDisks UNREAD = new HostDisks(List.of(), List.of(), false);
 
     private static final String SCRIPT = TimeLimits.scaleScript(Scripts.load(HostDisks.class, "disks.sh"))
             .replace("ENGINE_IS_UP", Rootless.SAFE_TO_QUERY);
@@ -79,7 +80,8 @@ public record HostDisks(List<FileSystemUsage> fileSystems, List<Use> unanswered)
                     shared.entrySet().stream()
                             .map(each -> usage(Objects.requireNonNull(figuresOf.get(each.getKey())), each.getValue()))
                             .toList(),
-                    unanswered);
+                    unanswered,
+                    answers.containsKey("covered"));
         }
 
         /** A directory with a project quota has a size of its own. */

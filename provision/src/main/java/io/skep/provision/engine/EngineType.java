@@ -286,7 +286,7 @@ public final class EngineType
 
     /**
      * Adds the contents of the configured bundle to the desired state, and warns about archives that share a tag.
-     * Before a first installation, also warns about settings in an existing {@code daemon.json} that will be overwritten.
+     * Before a first installation, also warns of what that does to the rest of the server.
      */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
@@ -298,7 +298,7 @@ public final class EngineType
                 .known();
         diagnostics.addAll(OverriddenTags.read(context.directory(), archives).warnings(desired.address()));
         if (observed instanceof Observed.Absent && target.stored().isEmpty()) {
-            OverwrittenSettings.leftoverFileWarning(context, desired).ifPresent(diagnostics::add);
+            diagnostics.addAll(FirstInstallation.warnings(context, desired));
         }
         return new PinnedSpec(bundle.overrides(), diagnostics);
     }

@@ -1,14 +1,13 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
@@ -20,7 +19,6 @@ import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.EnginePart;
 import io.skep.provision.warning.EngineWarnings;
-import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,21 +48,12 @@ public final class OverwrittenSettings {
     }
 
     /** Returns the warning, if any, for a host that has a {@code daemon.json} but no engine. */
-    static Optional<Diagnostic> leftoverFileWarning(ReadContext context, Resource engine) throws InterruptedException {
-        Address host = engine.address().host();
-        if (!(context.observed(host) instanceof Observed.Present)
-                || Hardening.daemonSettings(engine.spec()).entries().isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return JsonValues.parseObject(EngineFiles.readText(context.connectReadOnly(host), EngineFiles.DAEMON_JSON))
-                    .flatMap(file -> warning(
-                            engine.address(), differences(engine.spec(), DaemonSettings.observe(file, engine.spec()))));
-        } catch (RemoteException e) {
-            return Optional.of(SettingWarnings.HOST_NOT_CHECKED.about(
-                    engine.address(),
-                    "The existing engine settings of " + host.label() + " could not be read: " + e.getMessage() + "."));
-        }
+    static Optional<Diagnostic> leftoverFileWarning(ReadOnlyConnection host, Resource engine)
+            throws RemoteException, InterruptedException {
+        return JsonValues.parseObject(EngineFiles.readText(host, EngineFiles.DAEMON_JSON))
+                .filter(_ -> !Hardening.daemonSettings(engine.spec()).entries().isEmpty())
+                .flatMap(file -> warning(
+                        engine.address(), differences(engine.spec(), DaemonSettings.observe(file, engine.spec()))));
     }
 
     /** Returns a warning that lists the values that would be lost, or empty if the differences only add values. */

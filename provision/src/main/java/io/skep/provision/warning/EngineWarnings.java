@@ -88,6 +88,21 @@ public final class EngineWarnings {
                     + " credentials.",
             "To keep a value, add it to the `engine` block.");
 
+    public static final WarningType ENGINE_REMOVES_PACKAGES = WarningType.hazard(
+            Risk.OUTAGE,
+            "engine-removes-packages",
+            "Installation removes packages",
+            "A server without Docker Engine has packages that conflict with the engine's, such as `podman-docker`, or"
+                    + " a containerd from another source. apt removes them, but keeps their data.",
+            "Check what uses those packages on the host. To keep a containerd, choose the `source` that it came from.");
+
+    public static final WarningType OLD_CONTAINERS_START = WarningType.notice(
+            "old-containers-start",
+            "Old containers will start",
+            "An engine that was removed left its data root behind. The new engine takes that over, and starts the"
+                    + " containers whose restart policy says so.",
+            "To begin empty, move the old data root aside before you apply.");
+
     public static final WarningType ARCHIVE_TAG_CONFLICT = WarningType.notice(
             "archive-tag-conflict",
             "Two archives have the same tag",

@@ -22,11 +22,17 @@ measure='
     fi'
 ask() { timeout -s KILL 6 sh -c "$measure" "$1" "$2" & } # KEY PATH
 
+# The engine keeps this file open. If its path now leads elsewhere, a disk was mounted over the data root after the engine had started.
+compare='
+    open=$(find "/proc/$(cat /var/run/docker.pid)/fd" -lname "$0" | head -n 1)
+    [ -z "$open" ] || [ "$open" -ef "$0" ] || echo =covered data'
+
 # A process that waits for a hung mount may survive any signal. So nothing waits for one, and none holds the connection's streams.
 {
     # The root of an image-based system is read-only, and always full.
     awk '$2 == "/" { options = $4 } END { exit options ~ /^ro(,|$)/ }' /proc/mounts && ask root / || echo '=absent root'
     ask data "$root"
+    timeout -s KILL 6 sh -c "$compare" "$root/volumes/metadata.db" &
     ask containerd "${containerd:-/var/lib/containerd}"
     for name; do ask "volume/$name" "$root/volumes/$name/_data"; done
 } < /dev/null 2> /dev/null | timeout 5 cat

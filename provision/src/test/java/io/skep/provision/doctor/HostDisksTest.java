@@ -87,6 +87,29 @@ class HostDisksTest {
         assertThat(root.resolve("asked")).doesNotExist();
     }
 
+    @Test
+    void names_a_data_root_that_is_no_longer_the_one_which_the_engine_has_open() throws Exception {
+        Path root = directory.toRealPath();
+        Path database = Files.createDirectories(root.resolve("data/volumes")).resolve("metadata.db");
+        Files.writeString(database, "");
+        Files.writeString(root.resolve("daemon.json"), "{\"data-root\": \"" + root + "/data\"}");
+        LocalShell shell = new LocalShell(root);
+        shell.stub("systemctl", "exit 3");
+        String script = QUERY.command()
+                .line()
+                .replace("/etc/docker/daemon.json", root + "/daemon.json")
+                .replace("/run/systemd/system", root.toString());
+
+        // A test may not mount, so find stands for the engine's open files.
+        shell.stub("find", "echo " + database);
+        assertThat(problems(shell.run(script).output())).noneMatch(problem -> problem.contains("was mounted"));
+
+        shell.stub("find", "echo " + root + "/daemon.json");
+        assertThat(problems(shell.run(script).output()))
+                .anyMatch(problem ->
+                        problem.startsWith("the engine started before the disk of its data root was mounted"));
+    }
+
     private static List<String> ofVolume(String figures) {
         return problems("=measured data " + ROOMY + " /\n=absent root\n=absent containerd\n=measured volume/db "
                 + figures + " /mnt/my db\n");

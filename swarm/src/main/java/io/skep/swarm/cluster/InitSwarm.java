@@ -90,7 +90,7 @@ public record InitSwarm(
         NewSwarmNetwork network = NewSwarmNetwork.read(context, host, desired);
         checkRoutes(network.first(), SwarmSpec.of(desired).defaultAddrPool().require());
         Entries fitted = network.withFreePool(context, desired, localPools);
-        ObjectNode request = SwarmDocument.initRequest(fitted, addresses, context.ownership());
+        ObjectNode request = SwarmDocument.initRequest(fitted, addresses.forInit(network.first()), context.ownership());
         OverlayMtu.record(request.withObjectProperty("Spec"), network.mtu(addresses.overlayAddress()));
         new GatewayBridge(context, engine, network.first(), localPools)
                 .fit(addresses.overlayAddress(), NewSwarmNetwork.overlayRanges(fitted));

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -30,7 +31,9 @@ public final class ForcedCluster {
     public static ObjectNode initRequest(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).toInitRequest(desired);
+        ObjectNode document = NodeAddresses.of(context, host, nodeSpec)
+                .forInit(HostLinks.read(context, host))
+                .toInitRequest(desired);
         document.put("ForceNewCluster", true);
         document.set("Spec", EngineJson.object());
         return document;

@@ -2,12 +2,15 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.HostAddresses;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.EngineJson;
+import java.math.BigInteger;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -56,6 +59,19 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 listen.isEmpty() ? DEFAULT_LISTEN_ADDRESS : hostAddresses.resolveWithPort(LISTEN, listen.get()),
                 advertise,
                 dataPath.isEmpty() ? dataPath : Optional.of(hostAddresses.resolve(DATA_PATH, dataPath.get())));
+    }
+
+    /**
+     * Returns the addresses with which the host initializes a swarm. Unlike a join, that has no peer from which the engine could
+     * learn its own address. So behind NAT, it refuses to listen on all addresses of a host that has several.
+     */
+    public NodeAddresses forInit(HostLinks links) {
+        return Cidr.parseAddress(advertise)
+                .filter(_ -> listen.equals(DEFAULT_LISTEN_ADDRESS))
+                .flatMap(links::addressBehind)
+                .map(own -> own.isIpv6() ? "[" + own.address(BigInteger.ZERO) + "]" : own.address(BigInteger.ZERO))
+                .map(own -> new NodeAddresses(own + ":2377", advertise, dataPath))
+                .orElse(this);
     }
 
     /** Returns the address that carries overlay traffic. */

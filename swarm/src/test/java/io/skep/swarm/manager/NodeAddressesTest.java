@@ -69,6 +69,34 @@ class NodeAddressesTest {
                 .isEqualTo("{\"ListenAddr\":\"0.0.0.0:2377\",\"AdvertiseAddr\":\"10.0.0.10\"}");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.7, eth1 inet 10.9.0.4/16, 10.0.0.10:2377",
+        "192.0.2.7, eth0 inet 10.0.0.11/24, 10.0.0.10:2377",
+        "192.0.2.7, eth0 inet6 fd00:9::4/64, 0.0.0.0:2377",
+        "192.0.2.7, docker0 inet 172.17.0.1/16, 0.0.0.0:2377",
+        "10.9.0.4, eth1 inet 10.9.0.4/16, 0.0.0.0:2377"
+    })
+    void behind_nat_a_host_with_several_addresses_listens_towards_its_default_route(
+            String advertised, String otherAddress, String expected) {
+        HostLinks links = HostLinks.parse("""
+                1: lo    inet 127.0.0.1/8 scope host lo
+                2: eth0    inet 10.0.0.10/24 scope global
+                3: %s scope global
+                2: eth0    inet6 fe80::42:acff/64 scope link
+                default via 10.0.0.1 dev eth0
+                """.formatted(otherAddress));
+
+        assertThat(new NodeAddresses("0.0.0.0:2377", advertised, Optional.empty())
+                        .forInit(links)
+                        .listen())
+                .isEqualTo(expected);
+        assertThat(new NodeAddresses("10.9.0.4:4000", advertised, Optional.empty())
+                        .forInit(links)
+                        .listen())
+                .isEqualTo("10.9.0.4:4000");
+    }
+
     @Test
     void sends_a_subnet_size_with_every_address_pool() {
         NodeAddresses addresses = new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty());

@@ -132,13 +132,13 @@ public record HostSetup(Map<String, List<String>> lines) {
 
     /**
      * Returns the files under {@code /etc} that add to the engine's unit, except skep's drop-in for
-     * {@link Forwarding}.
+     * {@link StartHooks}.
      */
     public List<String> customFiles() {
         return Stream.concat(logicalLines("unit").stream(), logicalLines("variable").stream())
                 .filter(line -> !line.text().isEmpty() && line.file().startsWith("/etc/"))
                 .map(ConfigLine::file)
-                .filter(file -> !file.equals(Forwarding.DROP_IN))
+                .filter(file -> !file.equals(StartHooks.DROP_IN))
                 .distinct()
                 .toList();
     }

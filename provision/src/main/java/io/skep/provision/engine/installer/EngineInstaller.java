@@ -66,6 +66,11 @@ public interface EngineInstaller {
         return Set.of();
     }
 
+    /** Returns the Debian packages that {@link #install} removes. The other package managers refuse a conflict instead. */
+    default List<String> conflicts() {
+        return List.of();
+    }
+
     /**
      * Returns a long-running command that installs the engine and holds it at that version.
      *

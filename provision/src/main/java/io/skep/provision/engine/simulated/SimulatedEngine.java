@@ -10,13 +10,14 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.HostNetwork;
 import io.skep.provision.engine.daemon.HostSetup;
+import io.skep.provision.engine.daemon.Leftovers;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.RootlessService;
 import io.skep.provision.engine.daemon.ServiceControl;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSource;
@@ -207,7 +208,8 @@ public final class SimulatedEngine {
         }
         return line.equals(EngineService.JOURNAL.line())
                         || line.equals(EngineService.RESTART_CONTAINERD.line())
-                        || line.equals(Forwarding.KEEP.line())
+                        || line.startsWith(Leftovers.COMMAND_PREFIX)
+                        || line.equals(StartHooks.KEEP.line())
                 ? Optional.of(SUCCESS)
                 : Optional.empty();
     }

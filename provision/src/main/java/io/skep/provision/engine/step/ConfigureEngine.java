@@ -18,8 +18,8 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.OriginalSettings;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.daemon.SwarmStateFiles;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
@@ -237,7 +237,7 @@ public record ConfigureEngine(
                 throw downtime.rollBack(problem.get(), /* restart= */ true, reopenSockets);
             }
         }
-        Forwarding.keepAndFinishChange(host);
+        StartHooks.keepAndFinishChange(host);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.network.BridgeRanges;
+import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -19,12 +20,12 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.InitialRanges;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.installer.script.InstallScript;
@@ -107,7 +108,7 @@ public record InstallEngine(
             installPackages(host, snapshot, before, resolved, downtime, /* postponesRestart= */ false);
             after = host.snapshot().status();
         } else {
-            Forwarding.keep(host);
+            StartHooks.keep(host);
         }
         boolean canRollBack = canRollBack(desired, after);
         boolean changesWorkingEngine = before.isOperational() && (installsPackages || before.needsRestart());
@@ -170,7 +171,7 @@ public record InstallEngine(
             writeInitialSettings(host, snapshot, before, resolved);
         } else {
             // The new packages may pull in others that reload the system's settings, which can turn forwarding off.
-            Forwarding.keep(host);
+            StartHooks.keep(host);
         }
         // A user's script may rely on the restarts that it asks for.
         UnaryOperator<Command> adapt = postponesRestart && !(installer instanceof InstallScript)
@@ -219,10 +220,15 @@ public record InstallEngine(
                 LogLimit.isOverriddenBy(flags) ? resolved : LogLimit.withDefault(resolved, current.daemonJson());
         boolean renewCertificate = before.changePending();
         EngineFiles files = host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate);
-        BridgeRanges ranges = BridgeRanges.of(snapshot.links(), host.context());
+        HostLinks links = snapshot.links();
+        BridgeRanges ranges = BridgeRanges.of(links, host.context());
         host.write(
                 files.withDaemonJson(InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context()::progress)),
                 current);
+        if (links.hasBridgedLink()) {
+            // The first start may already make the firewall see bridged traffic.
+            StartHooks.keep(host);
+        }
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
@@ -411,7 +417,7 @@ public record InstallEngine(
         }
         checkVersion(host, verified, desired);
         if (firstInstall) {
-            Forwarding.keepAndFinishChange(host);
+            StartHooks.keepAndFinishChange(host);
         }
         return verified;
     }
@@ -431,7 +437,8 @@ public record InstallEngine(
             throws RemoteException, InterruptedException {
         String id = host.context().stepId() + "-" + idSuffix;
         return host.connection().runDetached(id, command, line -> {
-            if (line.matches("(Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
+            if (line.matches(
+                    "(Removing|Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
                 host.context().progress(line);
             }
         });

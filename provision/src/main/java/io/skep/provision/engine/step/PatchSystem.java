@@ -15,7 +15,7 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.warning.EngineWarnings;
@@ -99,7 +99,7 @@ public record PatchSystem(
     /** Upgrades the packages, and returns whether the host is to be rebooted. */
     static boolean upgradePackages(EngineHost host, EngineSpec desired, EngineDowntime downtime)
             throws RemoteException, InterruptedException {
-        Forwarding.keep(host);
+        StartHooks.keep(host);
         downtime.begin();
         upgrade(host);
         if (desired.reboot().get() == EngineSpec.Reboot.ALWAYS) {

@@ -10,7 +10,7 @@ import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class SharedRestart {
         }
 
         if (written.isPresent()) {
-            Forwarding.keepAndFinishChange(host);
+            StartHooks.keepAndFinishChange(host);
         }
         recordHostChanges();
         return settingsFailure.isPresent() ? report(settingsFailure.get()) : outputs();
@@ -92,7 +92,7 @@ final class SharedRestart {
             InstallEngine.installPackages(host, snapshot, before, resolved, downtime, /* postponesRestart= */ true);
             upgraded = true;
         } else {
-            Forwarding.keep(host);
+            StartHooks.keep(host);
             // An interrupted run may have installed the packages.
             upgraded = before.needsRestart() || EngineDowntime.isRestartDue(snapshot.reader(), before);
         }

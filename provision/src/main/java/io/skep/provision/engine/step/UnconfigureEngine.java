@@ -14,9 +14,9 @@ import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.Forwarding;
 import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.daemon.OriginalSettings;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -97,7 +97,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }
-        EngineFiles.requireSuccess(host.connection().run(Forwarding.REMOVE_AND_DELETE_BACKUP));
+        EngineFiles.requireSuccess(host.connection().run(StartHooks.REMOVE_AND_DELETE_BACKUP));
         DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
             Optional<EngineInstaller> installer = EngineSources.find(host.facts(), EngineSpec.of(spec));

@@ -69,7 +69,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                        StartHooks.KEEP_AND_DELETE_BACKUP.line());
         assertThat(engine.host.file(EngineFiles.DAEMON_JSON)).hasValue("""
                 {
                   "tlsverify" : true,
@@ -150,7 +150,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                        StartHooks.KEEP_AND_DELETE_BACKUP.line());
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).hasValue(before);
         assertThat(certificateStatus(SPEC)).isEqualTo("valid");
     }
@@ -175,7 +175,7 @@ class EngineTlsTest {
         configure(SPEC);
 
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).isNotEqualTo(Optional.of(before));
-        assertThat(engine.host.changes()).last().isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line());
+        assertThat(engine.host.changes()).last().isEqualTo(StartHooks.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -226,7 +226,7 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                        StartHooks.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test

@@ -66,7 +66,7 @@ class InitialRangesTest {
 
         apply(adopted, BROAD_ROUTE);
 
-        assertThat(adopted.host.changes()).containsExactly(Forwarding.KEEP.line());
+        assertThat(adopted.host.changes()).containsExactly(StartHooks.KEEP.line());
     }
 
     private static ObjectNode apply(FakeEngineHost engine, String routes) throws Exception {

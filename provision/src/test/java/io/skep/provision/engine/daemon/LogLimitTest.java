@@ -38,7 +38,7 @@ class LogLimitTest {
                         observed -> assertThat(observed.values()).isEqualTo(PLAIN));
         int changes = engine.host.changes().size();
         apply(engine, PLAIN);
-        assertThat(engine.host.changes().stream().skip(changes)).containsExactly(Forwarding.KEEP.line());
+        assertThat(engine.host.changes().stream().skip(changes)).containsExactly(StartHooks.KEEP.line());
     }
 
     @Test
@@ -72,7 +72,7 @@ class LogLimitTest {
 
         apply(adopted, PLAIN);
 
-        assertThat(adopted.host.changes()).containsExactly(Forwarding.KEEP.line());
+        assertThat(adopted.host.changes()).containsExactly(StartHooks.KEEP.line());
     }
 
     private static void apply(FakeEngineHost engine, Entries spec) throws Exception {

@@ -59,7 +59,7 @@ class ServiceControlTest {
                         EngineService.VALIDATE.line(),
                         controlFor("sysvinit").restart().line(),
                         ContainerCheck.COMMAND.line(),
-                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                        StartHooks.KEEP_AND_DELETE_BACKUP.line());
         assertThat(engine.host.file("/etc/docker/skep.env")).hasValue("""
                 # Written by skep; changes made here are lost.
                 export TMPDIR='/it'\\''s here'

@@ -12,7 +12,7 @@ import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
@@ -111,7 +111,7 @@ class EngineSourceTest {
     void source_none_accepts_an_existing_engine_and_never_installs_one() throws Exception {
         FakeEngineHost existing = FakeEngineHost.runningVersion("28.5.2");
         install(existing, NONE_SOURCE.with("version", Values.text("28")));
-        assertThat(existing.host.changes()).containsExactly(Forwarding.KEEP.line());
+        assertThat(existing.host.changes()).containsExactly(StartHooks.KEEP.line());
 
         FakeEngineHost missing = new FakeEngineHost();
         assertThatThrownBy(() -> install(missing, NONE_SOURCE))

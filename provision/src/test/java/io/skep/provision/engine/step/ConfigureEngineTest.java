@@ -15,7 +15,7 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class ConfigureEngineTest {
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                        StartHooks.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -189,7 +189,7 @@ class ConfigureEngineTest {
         assertThat(engine.host.changes())
                 .contains(EngineService.REOPEN.line())
                 .last()
-                .isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line());
+                .isEqualTo(StartHooks.KEEP_AND_DELETE_BACKUP.line());
     }
 
     @Test
@@ -243,7 +243,7 @@ class ConfigureEngineTest {
         assertThat(engine.host.changes())
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("rm -f " + DAEMON),
-                        line -> assertThat(line).isEqualTo(Forwarding.REMOVE_AND_DELETE_BACKUP.line()),
+                        line -> assertThat(line).isEqualTo(StartHooks.REMOVE_AND_DELETE_BACKUP.line()),
                         line -> assertThat(line).contains("apt-mark unhold"),
                         line -> assertThat(line).isEqualTo(EngineService.RESTART.line()),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()));

@@ -13,7 +13,7 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.Forwarding;
+import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class InstallEngineTest {
                                 .startsWith("detached act-1-install: ")
                                 .contains("docker.io=20.10.24+dfsg1-1+b3"),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()),
-                        line -> assertThat(line).isEqualTo(Forwarding.KEEP_AND_DELETE_BACKUP.line()));
+                        line -> assertThat(line).isEqualTo(StartHooks.KEEP_AND_DELETE_BACKUP.line()));
         assertThat(engine.host.file("/etc/docker/daemon.json"))
                 .hasValueSatisfying(file -> assertThat(file).contains("\"log-driver\" : \"local\""));
         assertThat(Values.textOf(outputs, "version")).hasValue("20.10.24+dfsg1");
@@ -89,7 +89,7 @@ class InstallEngineTest {
 
         install(engine, SPEC);
 
-        assertThat(engine.host.changes()).containsExactly(Forwarding.KEEP.line());
+        assertThat(engine.host.changes()).containsExactly(StartHooks.KEEP.line());
     }
 
     @Test
@@ -136,7 +136,7 @@ class InstallEngineTest {
         install(engine, SPEC);
 
         assertThat(engine.host.changes())
-                .containsExactly(Forwarding.KEEP.line(), EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
+                .containsExactly(StartHooks.KEEP.line(), EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test

@@ -31,6 +31,8 @@ class ServerObserverTest {
             }
             """;
 
+    private static final String BRIDGE_FILTER = "/proc/sys/net/bridge/bridge-nf-call-iptables";
+
     private final Lab lab = new Lab("observed");
     private final LivedInHosts hosts = new LivedInHosts(lab, List.of("a"));
     private ServerObserver observer;
@@ -114,6 +116,14 @@ class ServerObserverTest {
     }
 
     @Test
+    void notices_that_the_firewall_cuts_off_the_guests_of_a_bridge() throws InterruptedException {
+        assertThat(changesWhile("echo 1 > " + BRIDGE_FILTER, "echo 0 > " + BRIDGE_FILTER))
+                .singleElement()
+                .asString()
+                .startsWith("a: the way between the guests on br0 fails");
+    }
+
+    @Test
     void notices_a_route_that_is_gone() throws InterruptedException {
         run("ip route add blackhole 10.0.32.0/24");
         takeTheFirstLook();
@@ -146,6 +156,7 @@ class ServerObserverTest {
         } finally {
             run("docker swarm leave --force");
             Await.that("the swarm's bridge is removed").untilAsserted(() -> run("docker network rm docker_gwbridge"));
+            run("echo 0 > " + BRIDGE_FILTER);
         }
     }
 

@@ -16,14 +16,12 @@ import io.skep.plans.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,9 +128,6 @@ class WorkflowsTest {
             }""";
 
     private final SecretScanner secrets = new SecretScanner(List.of(CANARY, "SWMTKN-1-"));
-    private final List<String> outputs = new ArrayList<>();
-    private final List<String> commandLines = new ArrayList<>();
-    private final List<String> unnamedChanges = new ArrayList<>();
 
     @TempDir
     private static Path root;
@@ -141,7 +136,7 @@ class WorkflowsTest {
     private Skep skep;
     private Lab lab;
     private SwarmProbes probes;
-    private ServerObserver observer;
+    private WatchedCommands commands;
     private String newVersion = "";
 
     @BeforeAll
@@ -150,9 +145,11 @@ class WorkflowsTest {
         skep = example.skep(LivedInHosts.environment()).with("SKEP_VAR_canary", CANARY);
         lab = example.lab();
         lab.docker("rm", "-fv", UNMANAGED_CONTAINER);
-        createLivedInHosts();
-        Announcement announced = plan();
-        Result killed = watched(() -> {
+        String created = skep.succeed("apply", "-auto-approve", "-target=host.n");
+        assertThat(secrets.containsSecret(created)).isFalse();
+        commands = new WatchedCommands(skep, secrets, moveIn());
+        Announcement announced = commands.plan();
+        Result killed = commands.watched(() -> {
             RunningProcess apply = skep.start("apply", "-auto-approve");
             try {
                 apply.awaitOutput("node.n[\"m2\"]: Join ");
@@ -163,14 +160,12 @@ class WorkflowsTest {
         });
         assertThat(killed.text()).doesNotContain("Apply complete");
         // What the killed apply began goes on without it, so the two are judged as one.
-        succeed(announced, "apply", "-auto-approve");
+        commands.succeed(announced, "apply", "-auto-approve");
         probes = new SwarmProbes(lab, HOSTS, MANAGERS);
     }
 
-    private void createLivedInHosts() throws InterruptedException {
-        outputs.add(skep.succeed("apply", "-auto-approve", "-target=host.n"));
-        // The owners' engines have the image store of the topology, because a change of store would hide their
-        // containers.
+    private ServerObserver moveIn() throws InterruptedException {
+        // The owners' engines have the topology's image store, because a change of store would hide their containers.
         for (String host : HOSTS.subList(1, HOSTS.size())) {
             lab.exec(
                     host,
@@ -180,14 +175,14 @@ class WorkflowsTest {
         }
         LivedInHosts hosts = new LivedInHosts(lab, HOSTS);
         hosts.moveIn();
-        observer = new ServerObserver(hosts, "host.n[\"%s\"]"::formatted);
+        return new ServerObserver(hosts, "host.n[\"%s\"]"::formatted);
     }
 
     @AfterEach
     void the_servers_work_as_before() {
-        List<String> changes = List.copyOf(unnamedChanges);
-        unnamedChanges.clear();
-        assertThat(changes).as("changes to the servers that no plan named").isEmpty();
+        assertThat(commands.takeUnnamedChanges())
+                .as("changes to the servers that no plan named")
+                .isEmpty();
     }
 
     @AfterAll
@@ -235,7 +230,7 @@ class WorkflowsTest {
         List<String> versions = lab.objectVersions("m1");
         long startSeconds = System.currentTimeMillis() / 1000;
 
-        Result plan = run(Announcement.NOTHING, "plan", "-detailed-exitcode");
+        Result plan = commands.run(Announcement.NOTHING, "plan", "-detailed-exitcode");
 
         assertThat(plan.exitCode()).as(plan.text()).isZero();
         assertThat(plan.text()).contains("No changes");
@@ -256,7 +251,7 @@ class WorkflowsTest {
         assertThat(lab.exec("w1", "sh", "-c", "command -v nft || true")).isEmpty();
         example.edit("# firewall", FIREWALL);
 
-        succeed("apply", "-auto-approve");
+        commands.succeed("apply", "-auto-approve");
 
         assertThat(lab.exec("w1", "nft", "list", "tables")).anyMatch(table -> table.contains("skep"));
     }
@@ -277,7 +272,7 @@ class WorkflowsTest {
                         + " && printf '[Service]\\nExecStartPre=/usr/local/sbin/only-26\\n'"
                         + " > /etc/systemd/system/docker.service.d/99-breaks.conf");
 
-        Announcement announced = plan();
+        Announcement announced = commands.plan();
         Result result;
         List<Throwable> failures;
         try (BackgroundPoller<SortedMap<String, String>> quorum =
@@ -287,7 +282,7 @@ class WorkflowsTest {
             failures = quorum.failures();
             client.assertAllRequestsSucceeded();
         }
-        observe(announced, "the failed upgrade");
+        commands.observe(announced, "the failed upgrade");
 
         assertThat(result.exitCode()).as(result.text()).isNotZero();
         assertThat(result.text())
@@ -302,7 +297,7 @@ class WorkflowsTest {
     @Order(5)
     void upgrades_all_hosts_without_failing_a_client_request() throws Exception {
         askForNewerEngine();
-        Announcement announced = plan();
+        Announcement announced = commands.plan();
         String leader = leader();
         try (BackgroundPoller<SortedMap<String, String>> nodes =
                         BackgroundPoller.every(Duration.ofSeconds(1), probes::nodesAssertingQuorum);
@@ -312,7 +307,7 @@ class WorkflowsTest {
                         BackgroundPoller.every(Duration.ofMillis(500), () -> probes.countRunningTasks(REPLICAS));
                 SwarmProbes.Client client = probes.new Client()) {
             String output = skep.succeed("apply", "-auto-approve");
-            outputs.add(output);
+            commands.outputs().add(output);
 
             client.assertAllRequestsSucceeded();
             assertThat(nodes.failures()).extracting(Throwable::getMessage).isEmpty();
@@ -327,7 +322,7 @@ class WorkflowsTest {
                     .endsWith(leader);
             assertThat(output).contains("Drain w2 before its engine restarts");
         }
-        observe(announced, "the upgrade");
+        commands.observe(announced, "the upgrade");
 
         assertThat(versions().values()).allMatch(version -> version.startsWith(newVersion));
         awaitAllNodesReady();
@@ -345,7 +340,7 @@ class WorkflowsTest {
         lab.exec("m1", "docker", "service", "scale", "--detach", "pinned=3");
         lab.exec("m1", "docker", "node", "update", "--label-add", "zone=b", "m1");
 
-        Result plan = run(Announcement.NOTHING, "plan", "-detailed-exitcode");
+        Result plan = commands.run(Announcement.NOTHING, "plan", "-detailed-exitcode");
 
         assertThat(plan.exitCode()).as(plan.text()).isEqualTo(2);
         assertThat(plan.text())
@@ -355,7 +350,7 @@ class WorkflowsTest {
                 .containsPattern("replicas\\s+= 3 -> 1")
                 .containsPattern("zone\"?]?\\s+= \"b\" -> \"a\"");
 
-        succeed("apply", "-auto-approve");
+        commands.succeed("apply", "-auto-approve");
 
         // A stopping task still counts as running for a while.
         lab.awaitReplicas("m1", "pinned", "1/1");
@@ -368,16 +363,16 @@ class WorkflowsTest {
     @Order(7)
     void applies_a_saved_plan_without_its_topology_and_rejects_a_stale_one() throws Exception {
         example.edit("replicas = 1 # pinned", "replicas = 2");
-        succeed("plan", "-out=scale.plan");
+        commands.succeed("plan", "-out=scale.plan");
         Files.copy(
                 example.directory().resolve("scale.plan"), example.directory().resolve("late.plan"));
         String text = example.text();
         Files.delete(example.directory().resolve("main.hcl"));
 
-        succeed("apply", "scale.plan");
+        commands.succeed("apply", "scale.plan");
         lab.awaitReplicas("m1", "pinned", "2/2");
 
-        Result staleApply = run(Announcement.NOTHING, "apply", "late.plan");
+        Result staleApply = commands.run(Announcement.NOTHING, "apply", "late.plan");
         assertThat(staleApply.exitCode()).as(staleApply.text()).isEqualTo(5);
         assertThat(staleApply.text()).containsIgnoringCase("stale");
         Files.writeString(example.directory().resolve("main.hcl"), text);
@@ -391,12 +386,13 @@ class WorkflowsTest {
                 .as("the canary is in the service's environment")
                 .isNotEqualTo(List.of("0"));
         assertThat(secrets.scanFiles(example.directory())).isEmpty();
-        assertThat(outputs).noneMatch(secrets::containsSecret);
+        assertThat(commands.outputs()).noneMatch(secrets::containsSecret);
         // Others on this machine may join their own swarms by hand. A token starts with a digest of its swarm's CA.
         String token =
                 lab.exec("m1", "docker", "swarm", "join-token", "-q", "worker").getFirst();
         SecretScanner ownSecrets = new SecretScanner(List.of(CANARY, token.substring(0, token.lastIndexOf('-'))));
-        assertThat(commandLines.stream().filter(line -> !line.contains("grep"))).noneMatch(ownSecrets::containsSecret);
+        assertThat(commands.commandLines().stream().filter(line -> !line.contains("grep")))
+                .noneMatch(ownSecrets::containsSecret);
         for (String host : HOSTS) {
             assertThat(lab.exec(
                             host,
@@ -419,7 +415,7 @@ class WorkflowsTest {
         Set<String> volumes = lab.volumes();
         assertThat(volumes).isNotEmpty();
 
-        Result destroy = watched(() -> skep.run("destroy", "-auto-approve"));
+        Result destroy = commands.watched(() -> skep.run("destroy", "-auto-approve"));
 
         assertThat(destroy.exitCode()).as(destroy.text()).isZero();
         assertThat(lab.hosts()).isEmpty();
@@ -472,43 +468,6 @@ class WorkflowsTest {
     }
 
     private void assertPlanIsEmpty() throws Exception {
-        succeed("plan", "-detailed-exitcode");
-    }
-
-    /** Returns what the next apply may do. The next look at the servers covers this plan too. */
-    private Announcement plan() throws Exception {
-        Result plan = watched(() -> skep.run("plan", "-json"));
-        assertThat(plan.exitCode()).as(plan.text()).isZero();
-        return Announcement.ofEvents(plan.text());
-    }
-
-    private void succeed(String... args) throws Exception {
-        succeed(Announcement.NOTHING, args);
-    }
-
-    private void succeed(Announcement announced, String... args) throws Exception {
-        Result result = run(announced, args);
-        assertThat(result.exitCode()).as(result.text()).isZero();
-    }
-
-    private Result run(Announcement announced, String... args) throws Exception {
-        Result result = watched(() -> skep.run(args));
-        observe(announced, String.join(" ", args));
-        return result;
-    }
-
-    private void observe(Announcement announced, String title) throws InterruptedException {
-        observer.unnamedChanges(announced).forEach(change -> unnamedChanges.add(title + ": " + change));
-    }
-
-    /** Keeps a command's output, and the command lines with a secret that any process has meanwhile. */
-    private Result watched(Callable<Result> command) throws Exception {
-        try (BackgroundPoller<List<String>> lines =
-                BackgroundPoller.every(Duration.ofMillis(50), secrets.commandLineProbe())) {
-            Result result = command.call();
-            outputs.add(result.text());
-            lines.values().forEach(commandLines::addAll);
-            return result;
-        }
+        commands.succeed("plan", "-detailed-exitcode");
     }
 }

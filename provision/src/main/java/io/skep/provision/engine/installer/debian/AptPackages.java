@@ -180,8 +180,9 @@ record AptPackages(List<String> names, List<String> replaced) {
     }
 
     /**
-     * Returns a command that removes the engine and CLI packages and then deletes the given files, and Docker's repository if skep added it, perhaps for an earlier source. It keeps containerd
-     * and runc, which other software may use. It does not purge, because that can delete the data root.
+     * Returns a command that removes the engine and CLI packages, the given files, and Docker's repository if skep added
+     * it, perhaps for an earlier source. It keeps containerd and runc, which other software may use. It does not purge,
+     * because that can delete the data root.
      */
     Command uninstall(String... files) {
         return AptScript.of("""

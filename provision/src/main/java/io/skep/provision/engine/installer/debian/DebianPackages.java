@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Installs the distribution's {@code docker.io} package, plus {@code docker-cli} if the CLI is packaged separately. The
@@ -85,6 +86,13 @@ public final class DebianPackages
     public Command prepare(HostFacts facts, boolean forceUpdate) {
         return AptScript.of(PackageScript.waitForCloudInit(facts)
                 + (forceUpdate ? "" : AptScript.EXIT_IF_INDEXES_RECENT) + "apt update\n");
+    }
+
+    @Override
+    public List<String> conflicts() {
+        // apt removes Podman's docker command by itself.
+        return Stream.concat(AptPackages.DISTRIBUTION.replaced().stream(), Stream.of("podman-docker"))
+                .toList();
     }
 
     @Override

@@ -63,6 +63,11 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
     }
 
     @Override
+    public List<String> conflicts() {
+        return AptPackages.DOCKER.replaced();
+    }
+
+    @Override
     public Command listVersions() {
         return Command.readOnly("apt-cache", "madison", ENGINE_PACKAGE, CLI_PACKAGE, CONTAINERD_PACKAGE);
     }

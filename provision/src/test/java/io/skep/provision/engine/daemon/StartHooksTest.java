@@ -7,6 +7,7 @@ import io.skep.provision.engine.LocalShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the scripts in a real shell, with a directory in place of the host's root. */
 @Tag("tools")
-class ForwardingTest {
+class StartHooksTest {
 
     private static final String SETTING = "run/sysctl.d/zz-docker-skep.conf";
     private static final String IMAGES_FILE = "etc/sysctl.d/60-gce-network-security.conf";
@@ -26,7 +27,15 @@ class ForwardingTest {
 
     @BeforeEach
     void setUpHost() throws IOException {
-        new LocalShell(root).stub("systemctl", "true");
+        LocalShell shell = new LocalShell(root);
+        shell.stub("systemctl", "true");
+        shell.stub("findmnt", "echo /");
+        shell.stub("ip6tables", "exit 3");
+        shell.stub("iptables", """
+                case $2 in
+                  -C) shift 2; grep -qsxe "$*" %1$s/rules ;;
+                  -A) shift 2; echo "$*" >> %1$s/rules ;;
+                esac""".formatted(root));
         Files.createDirectories(root.resolve("run/systemd/system"));
         write("proc/sys/net/ipv4/ip_forward", "1");
         write("proc/sys/net/ipv6/conf/all/forwarding", "1");
@@ -53,8 +62,7 @@ class ForwardingTest {
         Files.delete(root.resolve(SETTING));
         write("proc/net/if_inet6", "fd000000000000000000000000000001 03 40 00 80  docker0");
 
-        String unit = Files.readString(root.resolve(Forwarding.DROP_IN.substring(1)));
-        new LocalShell(root).run(unit.substring(unit.indexOf("/bin/sh")));
+        runHook("ExecStartPost");
 
         assertThat(root.resolve(SETTING)).content().contains("net.ipv4.ip_forward=1", "net.ipv6.conf.all.forwarding=1");
     }
@@ -83,20 +91,73 @@ class ForwardingTest {
     }
 
     @Test
+    void the_engine_waits_for_the_disk_that_has_its_data_root_now() throws Exception {
+        keep();
+        assertThat(dropIn()).doesNotContain("RequiresMountsFor");
+
+        write("etc/docker/daemon.json", "{\"data-root\": \"/mnt/my 100%/docker\"}");
+        new LocalShell(root).stub("findmnt", "echo \"${5%/docker}\"");
+        keep();
+        assertThat(dropIn()).startsWith("[Unit]\nRequiresMountsFor=\"/mnt/my 100%%\"\n[Service]");
+
+        write("etc/systemd/system/docker.service.d/skep-mount-1.conf", "RequiresMountsFor=\"/mnt/my 100%%\"");
+        keep();
+        assertThat(dropIn()).as("with a mount block").doesNotContain("RequiresMountsFor");
+    }
+
+    @Test
+    void the_hosts_own_bridges_get_one_rule_each_also_after_a_boot() throws Exception {
+        for (String bridge : List.of("br0", "br-lan", "docker0", "docker_gwbridge", "br-0123456789ab")) {
+            Files.createDirectories(root.resolve("sys/class/net/" + bridge + "/bridge"));
+        }
+        String[] rules = {"FORWARD -i br0 -o br0 -j ACCEPT", "FORWARD -i br-lan -o br-lan -j ACCEPT"};
+
+        assertThat(keep().lines()).containsExactlyInAnyOrder("=opened br0", "=opened br-lan");
+        assertThat(keep()).isEmpty();
+        assertThat(Files.readAllLines(root.resolve("rules"))).containsExactlyInAnyOrder(rules);
+
+        Files.delete(root.resolve("rules"));
+        runHook("ExecStartPre");
+        assertThat(Files.readAllLines(root.resolve("rules"))).containsExactlyInAnyOrder(rules);
+    }
+
+    @Test
+    void a_bridge_that_its_owner_filters_is_not_opened() throws Exception {
+        Files.createDirectories(root.resolve("sys/class/net/br0/bridge"));
+        write("proc/sys/net/bridge/bridge-nf-call-iptables", "1");
+
+        assertThat(keep()).isEmpty();
+
+        assertThat(root.resolve("rules")).doesNotExist();
+    }
+
+    @Test
     void removal_leaves_only_the_hosts_own_files() throws Exception {
         keep();
 
-        assertThat(run(Forwarding.REMOVE_AND_DELETE_BACKUP.line())).isEmpty();
+        assertThat(run(StartHooks.REMOVE_AND_DELETE_BACKUP.line())).isEmpty();
 
         assertThat(new LocalShell(root).run("find etc run -type f").output()).isEqualTo(IMAGES_FILE + "\n");
     }
 
+    private String dropIn() throws IOException {
+        return Files.readString(root.resolve(StartHooks.DROP_IN.substring(1)));
+    }
+
+    private void runHook(String setting) throws IOException, InterruptedException {
+        String line = dropIn().lines()
+                .filter(each -> each.startsWith(setting + "=-"))
+                .findFirst()
+                .orElseThrow();
+        new LocalShell(root).run(line.substring(line.indexOf("/bin/sh")));
+    }
+
     private String keep() throws IOException, InterruptedException {
-        return run(new String(Forwarding.KEEP.input().orElseThrow(), UTF_8));
+        return run(new String(StartHooks.KEEP.input().orElseThrow(), UTF_8));
     }
 
     private String run(String script) throws IOException, InterruptedException {
-        String confined = script.replaceAll("(?<![\\w/])/(etc|run|proc|var|usr|lib)/", root + "$0");
+        String confined = script.replaceAll("(?<![\\w/])/(etc|run|proc|sys|var|usr|lib)/", root + "$0");
         return new LocalShell(root).run(confined).output();
     }
 
