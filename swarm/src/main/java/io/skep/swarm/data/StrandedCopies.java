@@ -21,6 +21,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public final class StrandedCopies implements OrderRule {
     /** Searches the hosts whose engines run. */
     public static final Survey<?> SURVEY = Survey.ofRefresh(Found.class, StrandedCopies::search);
 
-    private record Found(List<StrandedCopy> copies) implements SurveyResults.WithDifferences {
+    /** The copies that are not set aside yet, and all that are stranded, under the names by which commands take them. */
+    private record Found(List<StrandedCopy> copies, List<OldCopy> all) implements SurveyResults.WithDifferences {
 
         @Override
         public List<Difference> differences(Address address) {
@@ -107,6 +109,7 @@ public final class StrandedCopies implements OrderRule {
 
     private static Optional<Found> search(ReadContext context, SurveyScope scope) throws InterruptedException {
         List<StrandedCopy> copies = new ArrayList<>();
+        List<OldCopy> all = new ArrayList<>();
         for (OnHost found : FanOut.map(
                 hostsToSearch(context),
                 scope.parallelism(),
@@ -115,8 +118,9 @@ public final class StrandedCopies implements OrderRule {
                     .ifPresent(failure -> context.progress(
                             "warning: " + found.host().label() + " was not searched for stranded copies: " + failure));
             copies.addAll(found.stranded());
+            found.copies().filter(OldCopy::isStranded).forEach(all::add);
         }
-        return copies.isEmpty() ? Optional.empty() : Optional.of(new Found(copies));
+        return all.isEmpty() ? Optional.empty() : Optional.of(new Found(copies, all));
     }
 
     /** Returns the copies of a volume that a plan sets aside: all but those whose machine it deletes. */
@@ -163,7 +167,25 @@ public final class StrandedCopies implements OrderRule {
                 }
             }
         }
-        return List.of();
+        return context.survey(Found.class).stream()
+                .flatMap(found -> found.all().stream())
+                .filter(copy -> context.change(copy.host()) instanceof Change.Delete
+                        || context.change(copy.host()) instanceof Change.Forget
+                        || DeclaredVolumeType.losesMachine(context, copy.host()))
+                .map(copy -> leavesWithHost(context, copy))
+                .toList();
+    }
+
+    private static Diagnostic leavesWithHost(PlanContext context, OldCopy copy) {
+        String fate = DeclaredVolumeType.losesMachine(context, copy.host())
+                ? "It is deleted with the machine."
+                : "It stays on the server with its running keeper container, and skep no longer lists it.";
+        return VolumeWarnings.STRANDED_COPY_LEAVES
+                .about(
+                        copy.host(),
+                        copy.host().label() + " has the stranded copy " + copy.name()
+                                + ", which may have writes that volume " + copy.volume() + " lacks. " + fate)
+                .withHint("First save what you need from it, and run: skep volume erase " + copy.name());
     }
 
     private static void order(StepGraph graph, PlanContext context, Node setAside, Address host) {

@@ -98,6 +98,15 @@ public final class VolumeWarnings {
                     + " is newer than any good snapshot.",
             "To use that data, run `skep volume restore` with `-copy` after the apply.");
 
+    public static final WarningType STRANDED_COPY_LEAVES = WarningType.hazard(
+            Risk.DATA,
+            "stranded-copy-leaves",
+            "Host leaves with a stranded copy",
+            "The plan removes a host that was once given up, and that still has its own copy of a volume. The last"
+                    + " writes to that copy may exist nowhere else.",
+            "Save what you need, and run `skep volume erase` before the apply. On a server that has already left,"
+                    + " remove the `skep-keeper` container that mounts the copy, and then the volume.");
+
     public static final WarningType SNAPSHOTS_OF_OTHER_NAME = WarningType.hazard(
             Risk.DATA,
             "snapshots-of-other-name",

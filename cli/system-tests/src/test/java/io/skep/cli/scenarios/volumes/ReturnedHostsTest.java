@@ -3,8 +3,10 @@ package io.skep.cli.scenarios.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -154,6 +156,20 @@ class ReturnedHostsTest extends FleetFixture {
 
         assertThat(world.file("b", TIMER)).isEmpty();
         assertThat(succeed("volume", "list")).containsPattern("db.old-\\S+ +\\S*b\\S* +10 B");
+    }
+
+    @Test
+    void the_plan_that_removes_the_host_names_its_copy_until_that_is_erased() throws IOException {
+        String copy = restoreAndReturn();
+        succeed("apply", "-auto-approve");
+        edit("\"a\", \"b\", \"c\"", "\"a\", \"c\"");
+
+        String plan = unwrappedOutput(0, "plan");
+        ExpectedWarnings.assertRaised(VolumeWarnings.STRANDED_COPY_LEAVES, plan);
+        assertThat(plan).contains("skep volume erase " + copy);
+
+        succeed("volume", "erase", copy, "-auto-approve");
+        assertThat(unwrappedOutput(0, "plan")).doesNotContain("stranded");
     }
 
     /** Returns the name of the stranded copy. */
