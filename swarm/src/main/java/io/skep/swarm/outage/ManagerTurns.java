@@ -248,7 +248,10 @@ final class ManagerTurns {
                                 + node.label() + ", and only "
                                 + quorum.countReachableExcept(node) + " of "
                                 + quorum.managers().size() + " managers would remain reachable.")
-                .withHint("Bring the other managers back online first, or add a manager.");
+                .withHint(
+                        quorum.reachable().equals(quorum.managers())
+                                ? "Two managers need each other. Add a third, or first give one the role \"worker\"."
+                                : "Bring the other managers back online first, or add a manager.");
         boolean isUpdate = context.change(node.engine()) instanceof Change.Update
                 || context.change(node.host()) instanceof Change.Update;
         return quorum.managers().size() == 2 && !isUpdate && !context.isCommand()
