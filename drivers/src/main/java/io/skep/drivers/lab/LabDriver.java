@@ -47,7 +47,7 @@ public final class LabDriver implements Driver, PowerControl {
         // On a busy machine, a host with its own kernel takes minutes to boot.
         this(
                 new DockerCli.Installed(),
-                kernel -> kernel == LabKernel.OWN ? SshReadiness.DEFAULT : SshReadiness.CONTAINER,
+                kernel -> kernel == LabKernel.OWN ? SshReadiness.ofMachine() : SshReadiness.ofContainer(),
                 LocalMachine.current());
     }
 

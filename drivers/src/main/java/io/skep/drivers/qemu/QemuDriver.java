@@ -39,7 +39,7 @@ public final class QemuDriver implements Driver, PowerControl {
     public QemuDriver() {
         this(
                 new QemuProcess(),
-                SshReadiness.DEFAULT,
+                SshReadiness.ofMachine(),
                 CloudImage.cacheDirectory(),
                 LocalPaths.home().resolve(".local/share/skep/qemu"));
     }

@@ -41,7 +41,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
 
     /** Creates a driver that uses the local VirtualBox installation. */
     public VirtualBoxDriver() {
-        this(new VBoxProcess("VBoxManage"), SshReadiness.DEFAULT, CloudImage.cacheDirectory());
+        this(new VBoxProcess("VBoxManage"), SshReadiness.ofMachine(), CloudImage.cacheDirectory());
     }
 
     VirtualBoxDriver(VBoxManage vboxManage, SshReadiness sshReadiness, Path cacheDirectory) {

@@ -13,10 +13,14 @@ import java.time.Duration;
 public interface SshReadiness {
 
     /** Waits for up to ten minutes. A first boot without hardware virtualization takes several. */
-    SshReadiness DEFAULT = new Polling(Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofMinutes(2), false);
+    static SshReadiness ofMachine() {
+        return new Polling(Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofMinutes(2), false);
+    }
 
     /** Waits for up to two minutes. A container boots in about a second. */
-    SshReadiness CONTAINER = new Polling(Duration.ofMinutes(2), Duration.ofMillis(100), Duration.ofSeconds(15), false);
+    static SshReadiness ofContainer() {
+        return new Polling(Duration.ofMinutes(2), Duration.ofMillis(100), Duration.ofSeconds(15), false);
+    }
 
     /** Waits until the server sends its banner. */
     void await(String host, Endpoint endpoint) throws RemoteException, InterruptedException;

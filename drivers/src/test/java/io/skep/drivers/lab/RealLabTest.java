@@ -22,12 +22,12 @@ class RealLabTest extends PoweredContract {
     @Override
     protected Driver driver() {
         HostJournals.watch("label=io.skep.topology=" + topology);
-        return new LabDriver(docker, SshReadiness.DEFAULT);
+        return new LabDriver(docker, SshReadiness.ofMachine());
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new LabDriver(new CrashingDocker(docker, mutations), SshReadiness.DEFAULT);
+        return new LabDriver(new CrashingDocker(docker, mutations), SshReadiness.ofMachine());
     }
 
     @Override

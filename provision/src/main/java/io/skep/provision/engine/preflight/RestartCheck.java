@@ -43,8 +43,8 @@ record RestartCheck(PreflightContext context, Address host, boolean swarmMember,
                     ? problems
                     : problems.stream().map(Problem::downgraded).toList();
         } catch (EngineStatus.MissingCliException e) {
-            return List.of(
-                    Problem.error("engine", name, e.getMessage(), "Install that package, and run the command again"));
+            return List.of(Problem.error(
+                    "engine", name, String.valueOf(e.getMessage()), "Install that package, and run the command again"));
         } catch (RemoteException | UserError e) {
             return List.of(Problem.warning(
                     "engine",
