@@ -15,10 +15,10 @@ import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.rules.DataRootWarning;
-import io.skep.provision.engine.rules.LiveRestoreWarning;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.MembersKeepStorage;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
+import io.skep.provision.engine.rules.OwnersSettingsWarnings;
 import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.provision.engine.rules.VersionWarnings;
@@ -118,7 +118,7 @@ public final class ProvisionTypes {
                 new DataRootWarning(),
                 new MembersKeepStorage(),
                 new VersionWarnings(),
-                new LiveRestoreWarning(),
+                new OwnersSettingsWarnings(),
                 new ClosedPortWarning(),
                 new SettingsCheck(),
                 new ResticCheck(),

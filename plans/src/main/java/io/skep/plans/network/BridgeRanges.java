@@ -70,6 +70,14 @@ public record BridgeRanges(List<Cidr> used, List<Cidr> onLink) {
                         .findFirst();
     }
 
+    /** Returns the subnets for a bridge that skep chooses itself: what is left of the pools, and then the spare ones. */
+    public LocalPools choices(LocalPools pools, List<Cidr> taken) {
+        return new LocalPools(Stream.concat(pools.pools().stream(), SPARE.pools().stream())
+                        .toList())
+                .without(used)
+                .without(taken);
+    }
+
     /** Returns what is free of Docker's default pools, and a spare pool if that is little. Empty if nothing is free. */
     public LocalPools freePools() {
         LocalPools free = LocalPools.DOCKER_DEFAULT.without(used);

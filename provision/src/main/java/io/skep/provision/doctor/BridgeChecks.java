@@ -32,8 +32,9 @@ public record BridgeChecks(String host, HostLinks links, BridgeRanges ranges, Lo
     public List<Problem> findings() {
         List<Problem> findings = new ArrayList<>();
         // Each repair gets a subnet of its own.
-        Iterator<Cidr> free =
-                ranges.freePools().without(links.usedRanges()).subnets().iterator();
+        Iterator<Cidr> free = ranges.choices(LocalPools.DOCKER_DEFAULT, links.usedRanges())
+                .subnets()
+                .iterator();
         for (HostLinks.LinkAddress bridge : links.addresses()) {
             if (HostAddresses.isDockerBridge(bridge.device())) {
                 ranges.hiddenBy(bridge.subnet())

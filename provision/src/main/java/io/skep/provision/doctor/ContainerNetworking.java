@@ -35,12 +35,15 @@ public final class ContainerNetworking {
         flags=$(tr '\\0' ' ' 2> /dev/null < "/proc/$(cat /var/run/docker.pid 2> /dev/null)/cmdline")
         file=$(echo "$flags" | sed -n 's/.*--config-file[= ]\\([^ ]*\\).*/\\1/p')
         settings="$flags $(tr -d ' \\t\\r\\n' 2> /dev/null < "${file:-/etc/docker/daemon.json}")"
-        case $settings in *--iptables=false* | *--iptables=0* | *'"iptables":false'*) exit 0 ;; esac
+        rules=$(for save in iptables-save iptables-legacy-save iptables-nft-save; do "$save" 2> /dev/null; done)
+        case $settings in *--iptables=false* | *--iptables=0* | *'"iptables":false'*)
+          { echo "$rules"; nft list ruleset 2> /dev/null; } | grep -qiE 'masquerade|snat' || echo =unmasqueraded bridges
+          exit 0 ;;
+        esac
         case $settings in *firewall-backend?nftables* | *'"firewall-backend":"nftables"'*)
           ! command -v nft > /dev/null || nft list table ip docker-bridges > /dev/null 2>&1 || echo "Docker's nftables table is missing"
           exit 0 ;;
         esac
-        rules=$(for save in iptables-save iptables-legacy-save iptables-nft-save; do "$save" 2> /dev/null; done)
         command -v iptables-save > /dev/null || exit 0
         for chain in PREROUTING FORWARD; do
           echo "$rules" | grep -q -- "^-A $chain .*-j DOCKER" || echo "Docker's iptables rules are missing from $chain"
@@ -70,6 +73,15 @@ public final class ContainerNetworking {
                 .filter(line -> !line.isBlank() && !Scripts.isAnswer(line))
                 .toList();
         Problem.Subject subject = Problem.Subject.of(Problem.SubjectKind.HOST, name);
+        if (faults.isEmpty() && Scripts.answers(result.stdout().lines()).containsKey("unmasqueraded")) {
+            return Optional.of(Problem.warning(
+                    "networking",
+                    subject,
+                    "the engine has iptables off, and no rule masquerades its containers",
+                    "they reach other machines only if your network routes their addresses",
+                    Problem.manual(
+                            "Set options = { iptables = true } in the engine block, or add such rules yourself.")));
+        }
         return faults.isEmpty()
                 ? Forwarding.threat(result.stdout())
                         .map(threat ->

@@ -169,7 +169,8 @@ record EngineRefresher(
         EngineSurvey.Reading reading = new EngineSurvey.Reading(
                 status.daemon().map(EngineStatus.Running::containerdVersion).orElse(""),
                 dockersRpms,
-                daemonJson.path("live-restore").asBoolean(false));
+                daemonJson.path("live-restore").asBoolean(false),
+                daemonJson.path("iptables").asBoolean(true));
         EngineSurvey.of(context).readings().put(target.address(), reading);
     }
 

@@ -21,8 +21,9 @@ public record EngineSurvey(Map<Address, Reading> readings) {
      * @param containerd the version of the running containerd, or an empty string if it is not known
      * @param dockersRpms whether skep would install Docker's RPMs, which some systems get by default
      * @param liveRestore whether {@code daemon.json} enables {@code live-restore}
+     * @param iptables whether {@code daemon.json} lets the engine write firewall rules
      */
-    public record Reading(String containerd, boolean dockersRpms, boolean liveRestore) {}
+    public record Reading(String containerd, boolean dockersRpms, boolean liveRestore, boolean iptables) {}
 
     /** Returns the survey of the current refresh. */
     public static EngineSurvey of(ReadContext context) {

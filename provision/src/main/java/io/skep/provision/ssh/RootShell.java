@@ -32,9 +32,9 @@ final class RootShell {
     private static final List<String> SUDO_WITH_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
     /**
      * The file to which errors tell users to append. It is not {@code skep-USER}, which a {@code user} block overwrites
-     * or deletes.
+     * or deletes. The name sorts last, because the last setting counts.
      */
-    private static final String ADVISED_SUDOERS = "/etc/sudoers.d/skep";
+    private static final String ADVISED_SUDOERS = "/etc/sudoers.d/zz-skep";
 
     private static final int SIGNAL_EXIT_BASE = 128;
     private static final int MAX_SIGNAL_EXIT = 192;

@@ -21,6 +21,15 @@ public final class EngineWarnings {
                     + " apply refuses to restart that engine or to add it to the swarm.",
             "Set `options = { live-restore = false }` in the engine block, or remove the key from the file.");
 
+    public static final WarningType IPTABLES_OFF_ON_NODE = WarningType.hazard(
+            Risk.OUTAGE,
+            "iptables-off-on-node",
+            "New node has iptables off",
+            "The host's own `daemon.json` has `\"iptables\": false`, often to keep Docker from bypassing ufw. The"
+                    + " engine then writes no rules for `docker_gwbridge`, through which tasks reach other machines.",
+            "Set `options = { iptables = true }` in the engine block, and close ports with a `firewall` block. If your"
+                    + " own rules cover that bridge, set it to `false` there.");
+
     public static final WarningType ENGINE_VERSION_CAVEAT = WarningType.notice(
             "engine-version-caveat",
             "Engine version has a caveat",

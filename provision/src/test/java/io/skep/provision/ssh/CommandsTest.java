@@ -213,7 +213,7 @@ class CommandsTest {
         assertThatThrownBy(() -> connection.query(Command.readOnly("true")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("guest on commands may not become root without a password")
-                .hasMessageContaining("/etc/sudoers.d/skep");
+                .hasMessageContaining("/etc/sudoers.d/zz-skep");
     }
 
     @Test

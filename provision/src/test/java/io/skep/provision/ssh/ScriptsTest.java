@@ -64,9 +64,9 @@ class ScriptsTest {
         RootShell shell = shell("ann.lee");
 
         assertThatThrownBy(() -> shell.checkStarted(notStarted("sudo: sorry, you must have a tty to run sudo\n")))
-                .hasMessageEndingWith("echo 'Defaults:ann.lee !requiretty' | sudo tee -a /etc/sudoers.d/skep");
+                .hasMessageEndingWith("echo 'Defaults:ann.lee !requiretty' | sudo tee -a /etc/sudoers.d/zz-skep");
         assertThatThrownBy(() -> shell.checkStarted(notStarted("ann.lee is not in the sudoers file.\n")))
-                .hasMessageEndingWith(" >> /etc/sudoers.d/skep");
+                .hasMessageEndingWith(" >> /etc/sudoers.d/zz-skep");
     }
 
     private static RemoteExec.RemoteExecResult notStarted(String output) {

@@ -53,14 +53,16 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
                 .flatMap(subnet -> ranges.hiddenBy(subnet).stream())
                 .findFirst();
         Optional<Cidr> conflict = hidden.or(() -> ranges.conflictWith(pools));
-        if (mtu >= USUAL_MTU && conflict.isEmpty()) {
+        boolean poolsAreFull = pools.without(host.onLinkRanges()).isEmpty();
+        boolean needsSubnet = conflict.isPresent() || poolsAreFull;
+        if (mtu >= USUAL_MTU && !needsSubnet) {
             return;
         }
         Optional<SwarmNetwork> existing = SwarmNetwork.local(engine, NAME);
         if (existing.isPresent() && hidden.isEmpty()) {
             return;
         }
-        Optional<Cidr> subnet = conflict.isEmpty() ? Optional.empty() : freeSubnet(ranges, overlayRanges);
+        Optional<Cidr> subnet = needsSubnet ? freeSubnet(ranges, overlayRanges) : Optional.empty();
         if (existing.isPresent()) {
             if (subnet.isEmpty() || !isLeftOver(existing.get())) {
                 context.progress("warning: the existing " + NAME + " overlaps " + hidden.orElseThrow()
@@ -68,28 +70,29 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
                 return;
             }
             remove(existing.get());
-        } else if (conflict.isPresent() && subnet.isEmpty()) {
-            context.progress("warning: the engine's address pools overlap " + conflict.get()
-                    + ", which the host reaches, and have no free subnet for " + NAME
+        } else if (needsSubnet && subnet.isEmpty()) {
+            context.progress("warning: the host's routes and bridges leave no free subnet for " + NAME
                     + ". Set other default-address-pools in the engine's options");
         }
         if (subnet.isPresent() || mtu < USUAL_MTU) {
             create(subnet, mtu);
         }
         if (subnet.isPresent()) {
-            context.progress("note: the host reaches " + conflict.orElseThrow() + ", so " + NAME + " gets "
-                    + subnet.get() + (existing.isPresent() ? ". It replaces the unused one of an earlier swarm" : ""));
+            String reason = poolsAreFull && hidden.isEmpty()
+                    ? "the engine's address pools are used up"
+                    : "the host reaches " + conflict.orElseThrow();
+            context.progress("note: " + reason + ", so " + NAME + " gets " + subnet.get()
+                    + (existing.isPresent() ? ". It replaces the unused one of an earlier swarm" : ""));
         }
     }
 
-    /** Stays inside pools that somebody has chosen. */
+    /** Leaves the engine's pools only if they have no room, because a node cannot run a task without this bridge. */
     private Optional<Cidr> freeSubnet(BridgeRanges ranges, List<Cidr> overlayRanges)
             throws RemoteException, InterruptedException {
         // A macvlan network has a subnet, but no route on the host.
         Stream<Cidr> networks = SwarmNetwork.listLocal(engine).stream().flatMap(SwarmNetwork::ipv4Subnets);
         List<Cidr> taken = Stream.concat(networks, host.usedRanges().stream()).toList();
-        LocalPools free = (pools.equals(LocalPools.DOCKER_DEFAULT) ? ranges.freePools() : pools.without(ranges.used()))
-                .without(taken);
+        LocalPools free = ranges.choices(pools, taken);
         return Stream.concat(free.without(overlayRanges).subnets(), free.subnets())
                 .findFirst();
     }

@@ -34,7 +34,7 @@ class StartHooksTest {
         shell.stub("iptables", """
                 case $2 in
                   -C) shift 2; grep -qsxe "$*" %1$s/rules ;;
-                  -A) shift 2; echo "$*" >> %1$s/rules ;;
+                  -I) shift 2; echo "$*" >> %1$s/rules ;;
                 esac""".formatted(root));
         Files.createDirectories(root.resolve("run/systemd/system"));
         write("proc/sys/net/ipv4/ip_forward", "1");

@@ -70,7 +70,7 @@ final class DnsProbe {
                 }
                 if (!backoff.awaitNext()) {
                     return "warning: service " + name + " is running, but its name does not resolve in its task on "
-                            + hostName + ": " + describeFailure(output, reply)
+                            + hostName + ": " + describeFailure(name, output, reply)
                             + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
                 }
             }
@@ -79,11 +79,13 @@ final class DnsProbe {
         }
     }
 
-    private static String describeFailure(CommandResult output, Optional<DnsReply> reply) {
+    private static String describeFailure(String name, CommandResult output, Optional<DnsReply> reply) {
         if (reply.isPresent()) {
             return reply.get().code() == 2
                     ? "the engine's DNS server failed"
-                    : "the engine has no DNS record for it on the task's networks; the hosts must reach each other on port 7946, TCP and UDP";
+                    : "the engine has no DNS record for it on the task's networks; `docker service update --force "
+                            + name
+                            + "` on a manager renews it, and several hosts must reach each other on port 7946, TCP and UDP";
         }
         String errorLine = output.stderr().lines().findFirst().orElse("").strip();
         return "the engine's DNS server at 127.0.0.11 does not respond"

@@ -48,8 +48,9 @@ public record LivedInHosts(Lab lab, List<String> names) {
             processes.put(host, new LocalCommand(BIN, "sh", "-c", line).start());
         }
         Map<String, String> outputs = new TreeMap<>();
-        for (String host : names) {
-            Result result = processes.get(host).await();
+        for (Map.Entry<String, RunningProcess> process : processes.entrySet()) {
+            String host = process.getKey();
+            Result result = process.getValue().await();
             assertThat(result.exitCode())
                     .as("%s printed on %s:%n%s", script, host, result.text())
                     .isZero();

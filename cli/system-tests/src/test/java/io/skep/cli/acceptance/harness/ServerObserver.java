@@ -7,6 +7,7 @@ import io.skep.cli.acceptance.harness.ServerSnapshot.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -46,7 +47,7 @@ public final class ServerObserver {
         last = hosts.snapshots();
         List<String> changes = new ArrayList<>();
         before.forEach((host, old) -> {
-            ServerSnapshot now = last.get(host);
+            ServerSnapshot now = Objects.requireNonNull(last.get(host));
             List.of(
                             compareUnits(announced, address.apply(host), old, now),
                             compareRoutes(old, now),

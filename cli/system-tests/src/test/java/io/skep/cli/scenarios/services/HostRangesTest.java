@@ -6,6 +6,7 @@ import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.provision.warning.EngineWarnings;
 import io.skep.provision.warning.SettingWarnings;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,28 @@ class HostRangesTest extends FleetFixture {
         addNodes();
 
         assertThat(apply()).contains("docker_gwbridge gets 172.19.0.0/16", "docker_gwbridge gets 192.168.0.0/20");
+    }
+
+    @Test
+    void the_gateway_bridge_gets_a_spare_subnet_if_other_bridges_have_used_up_the_pools() throws IOException {
+        connect("w", "172.16.0.0/12 dev br-0123456789ab scope link\n192.168.0.0/16 dev br-ba9876543210 scope link\n");
+        addNodes();
+
+        assertThat(apply()).contains("address pools are used up, so docker_gwbridge gets 198.19.0.0/21");
+    }
+
+    @Test
+    void the_plan_warns_of_a_new_node_whose_owner_has_turned_iptables_off() throws IOException {
+        world.write("w", "/etc/docker/daemon.json", "{\"iptables\": false}");
+        assertThat(succeed("plan")).doesNotContain("iptables");
+        addNodes();
+
+        ExpectedWarnings.assertRaised(EngineWarnings.IPTABLES_OFF_ON_NODE, succeed("plan"));
+
+        edit(
+                "engine {}\n  swarm { role = \"worker\"",
+                "engine { options = { iptables = true } }\n  swarm { role = \"worker\"");
+        assertThat(succeed("plan")).doesNotContain("iptables-off-on-node");
     }
 
     @Test

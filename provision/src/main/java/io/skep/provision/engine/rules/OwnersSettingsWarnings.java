@@ -1,0 +1,80 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.provision.engine.EngineSurvey;
+import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.warning.EngineWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Warns of settings in a node's own {@code daemon.json} that do not suit a swarm. Docker does not allow {@code live-restore} there, so
+ * the apply's preflight checks will refuse it. The plan only warns, because the file can still be corrected before the apply.
+ *
+ * <p>This reads the {@link EngineSurvey} that {@link VersionWarnings} provides.
+ */
+public final class OwnersSettingsWarnings implements PlanCheck {
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address engine : context.desiredAddresses(Kinds.ENGINE)) {
+            Optional<EngineSurvey.Reading> file =
+                    context.survey(EngineSurvey.class).flatMap(survey -> survey.reading(engine));
+            if (file.isEmpty() || context.spec(engine.node()).isEmpty()) {
+                continue;
+            }
+            boolean joins = context.change(engine.node()) instanceof Change.Create;
+            boolean mayStart = !(context.change(engine) instanceof Change.NoOp);
+            if (file.get().liveRestore() && (joins || mayStart) && staysInFile(context, engine, "live-restore")) {
+                warnings.add(liveRestore(engine));
+            }
+            if (!file.get().iptables() && joins && staysInFile(context, engine, "iptables")) {
+                warnings.add(iptablesOff(engine));
+            }
+        }
+        return warnings;
+    }
+
+    private static Diagnostic liveRestore(Address engine) {
+        return EngineWarnings.LIVE_RESTORE_ON_NODE
+                .about(
+                        engine,
+                        EngineFiles.DAEMON_JSON + " on " + engine.label()
+                                + " enables live-restore, with which an engine cannot start in or join a swarm.")
+                .withHint("Set options = { live-restore = false } in the engine block.");
+    }
+
+    private static Diagnostic iptablesOff(Address engine) {
+        return EngineWarnings.IPTABLES_OFF_ON_NODE
+                .about(
+                        engine,
+                        EngineFiles.DAEMON_JSON + " on " + engine.label()
+                                + " turns iptables off. Its tasks reach no other machine"
+                                + " and no name server, unless your own rules forward and masquerade docker_gwbridge.")
+                .withHint(
+                        "Set options = { iptables = true } in the engine block. Published ports then bypass ufw, and a"
+                                + " firewall block closes them.");
+    }
+
+    /** Returns whether the topology leaves a key to the host's owner. */
+    private static boolean staysInFile(PlanContext context, Address engine, String key) {
+        return !(context.change(engine.host()) instanceof Change.Replace)
+                && !setsOption(EngineSpec.of(context.storedSpec(engine)), key)
+                && context.spec(engine)
+                        .map(EngineSpec::of)
+                        .filter(spec -> spec.options().isComplete() && !setsOption(spec, key))
+                        .isPresent();
+    }
+
+    private static boolean setsOption(EngineSpec spec, String key) {
+        return spec.options().known().entries().containsKey(key);
+    }
+}
