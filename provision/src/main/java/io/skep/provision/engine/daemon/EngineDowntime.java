@@ -224,6 +224,20 @@ public final class EngineDowntime {
         }
     }
 
+    /** A new engine starts with the flags that an earlier installation has left behind. */
+    private Optional<NextStep> adviceOnOwnersFlags() throws RemoteException, InterruptedException {
+        EngineSnapshot snapshot = host.snapshot();
+        List<String> files = snapshot.setup().flags(snapshot.files()).stream()
+                .map(HostSetup.Flag::file)
+                .filter(file -> file.startsWith("/etc/"))
+                .distinct()
+                .toList();
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(NextStep.manual("Correct the engine's settings, or the flags that dockerd gets from "
+                        + String.join(" and ", files) + " on " + host.name() + "."));
+    }
+
     /**
      * Restores the previous files, restarts or stops the engine, and returns the error to throw.
      *
@@ -243,7 +257,9 @@ public final class EngineDowntime {
             return new UserError(
                     host.name() + ": Docker Engine does not start with these settings: " + reason
                             + ". The settings were rolled back",
-                    advice);
+                    reason.contains(TimeLimits.HINT)
+                            ? advice
+                            : adviceOnOwnersFlags().orElse(advice));
         }
         boolean recovered = host.connection()
                 .run(reopenSockets ? host.service().reopen() : host.service().restart())

@@ -13,6 +13,7 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
+import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
@@ -224,6 +225,25 @@ class InstallEngineTest {
                 .hasMessageContainingAll(
                         "alpha: Docker Engine does not start with these settings", "unknown log driver");
         assertThat(engine.host.changes()).containsSubsequence(EngineFiles.RESTORE.line(), EngineService.STOP.line());
+    }
+
+    @Test
+    void failed_first_start_names_the_drop_in_that_an_earlier_installation_left() {
+        String dropIn = "/etc/systemd/system/docker.service.d/override.conf";
+        FakeEngineHost engine = new FakeEngineHost().failsToStart("level=fatal msg=\"aufs has been removed\"");
+        engine.host.stub(
+                HostSetup.COMMAND,
+                0,
+                "unit # " + dropIn + "\nunit ExecStart=/usr/sbin/dockerd --storage-driver aufs\n");
+        engine.host.stub("apt install", () -> {
+            engine.withBinary("20.10.24+dfsg1");
+            return new CommandResult(0, "", "");
+        });
+
+        assertThatThrownBy(() -> install(engine, SPEC))
+                .isInstanceOfSatisfying(
+                        UserError.class,
+                        error -> assertThat(error.nextSteps()).asString().contains(dropIn));
     }
 
     private static Entries install(FakeEngineHost engine, Entries spec) throws Exception {
