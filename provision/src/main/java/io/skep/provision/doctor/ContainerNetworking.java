@@ -37,7 +37,7 @@ public final class ContainerNetworking {
         settings="$flags $(tr -d ' \\t\\r\\n' 2> /dev/null < "${file:-/etc/docker/daemon.json}")"
         rules=$(for save in iptables-save iptables-legacy-save iptables-nft-save; do "$save" 2> /dev/null; done)
         case $settings in *--iptables=false* | *--iptables=0* | *'"iptables":false'*)
-          { echo "$rules"; nft list ruleset 2> /dev/null; } | grep -qiE 'masquerade|snat' || echo =unmasqueraded bridges
+          { echo "$rules"; nft list ruleset 2> /dev/null; } | grep -vF 127.0.0. | grep -qiE 'masquerade|snat' || echo =unmasqueraded bridges
           exit 0 ;;
         esac
         case $settings in *firewall-backend?nftables* | *'"firewall-backend":"nftables"'*)

@@ -8,12 +8,14 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rejects a plan that would replace the swarm and thereby stop its workloads. This includes changes to settings that
@@ -39,10 +41,14 @@ public final class ForbidSwarmReplacement implements PlanCheck {
         }
         // NEEDS means that the swarm is replaced because one of its dependencies is.
         if (replace.cause() == Change.Cause.NEEDS) {
-            return List.of(Diagnostic.error(
-                            "Replacing the only manager would destroy the swarm",
-                            "This plan replaces the host or engine of the only manager, which would stop everything that runs in the swarm.")
-                    .withHint("Add another manager, in this plan or an earlier one, so that the swarm keeps running."));
+            return List.of(
+                    Diagnostic.error(
+                                    "Replacing the only manager would destroy the swarm",
+                                    "This plan replaces the host or engine of the only manager, which would stop everything that runs in the swarm.")
+                            .withHint(
+                                    keepNames(context)
+                                            .orElse(
+                                                    "Add another manager, in this plan or an earlier one, so that the swarm keeps running.")));
         }
         String immutableFields = replace.differences().stream()
                 .filter(Difference::forcesReplacement)
@@ -86,5 +92,21 @@ public final class ForbidSwarmReplacement implements PlanCheck {
                         node
                                 + " would have to leave and rejoin the swarm, but the topology has no other manager to keep the swarm running.")
                 .withHint("Add another manager, in this plan or an earlier one.");
+    }
+
+    /** A host's name defaults to its label, so a {@code moved} block alone renames the host, which replaces it. */
+    private static Optional<String> keepNames(PlanContext context) {
+        return context.addresses(Kinds.HOST).stream()
+                .map(context::change)
+                .flatMap(change -> change instanceof Change.Replace replace ? Stream.of(replace) : Stream.empty())
+                .filter(replace -> replace.differences().stream()
+                        .filter(Difference::forcesReplacement)
+                        .map(Difference::path)
+                        .toList()
+                        .equals(List.of("name")))
+                .flatMap(replace -> Values.textOf(replace.before(), "name").stream()
+                        .map(name -> "A new name replaces a host. To keep " + replace.address() + ", set name = \""
+                                + name + "\" in its block."))
+                .reduce((first, second) -> first + "\n" + second);
     }
 }

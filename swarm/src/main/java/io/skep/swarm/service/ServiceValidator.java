@@ -99,7 +99,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
             error(
                     "schedule",
                     "Attribute requires a job",
-                    "schedule is valid only with mode = \"replicated-job\" or \"global-job\".");
+                    "schedule is valid only with mode = \"replicated-job\" or \"global-job\". In a Compose file, that is deploy.mode.");
         } else {
             // A problem's text starts with the name of the attribute that is at fault.
             Cron.problem(spec.schedule().get(), spec.timeZone().orElse(Cron.DEFAULT_ZONE))

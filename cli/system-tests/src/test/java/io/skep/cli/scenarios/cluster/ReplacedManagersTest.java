@@ -161,6 +161,16 @@ class ReplacedManagersTest extends FleetFixture {
     }
 
     @Test
+    void a_new_name_for_the_only_manager_is_named_as_the_cause() throws IOException {
+        writeTopology(TOPOLOGY.replace("count = 3", "name = \"first\"").replace("count.index", "0"));
+        succeed("apply", "-auto-approve");
+
+        edit("\"first\"", "\"main\"");
+
+        assertThat(unwrappedOutput(8, "plan")).contains("To keep host.m, set name = \"first\" in its block");
+    }
+
+    @Test
     void replaces_the_only_manager_only_if_another_is_added() throws IOException {
         writeTopology(TOPOLOGY.replace("count = 3", "count = 1"));
         succeed("apply", "-auto-approve");
