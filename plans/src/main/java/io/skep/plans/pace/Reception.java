@@ -1,5 +1,6 @@
 package io.skep.plans.pace;
 
+import io.skep.plans.text.Inspection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -75,6 +76,7 @@ public enum Reception {
     }
 
     private static Optional<Process> startPing(InetAddress address) {
+        Inspection.refuse("run ping");
         try {
             return Optional.of(new ProcessBuilder("ping", "-n", "-c", "1", address.getHostAddress())
                     .redirectErrorStream(true)

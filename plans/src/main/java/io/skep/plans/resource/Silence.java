@@ -1,8 +1,5 @@
 package io.skep.plans.resource;
 
-import io.skep.plans.remote.LockedOutException;
-import io.skep.plans.remote.NoAnswerException;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -23,25 +20,15 @@ public final class Silence {
         return new Observed.Present(host.values().with(KEY, Values.text(reason)), host.outputs());
     }
 
-    /** Returns the observed state of a host to which an attempt to connect has failed. */
-    public static Observed.Present noted(Observed.Present host, RemoteException failure) {
-        Observed.Present silent = noted(host, String.valueOf(failure.getMessage()));
-        return LockedOutException.explains(failure)
-                ? new Observed.Present(silent.values().with(LOCKED_OUT, Values.bool(true)), host.outputs())
-                : silent;
+    /** Like {@link #noted}, for a host whose machine runs and keeps skep out. */
+    public static Observed.Present lockedOut(Observed.Present host, String reason) {
+        return new Observed.Present(noted(host, reason).values().with(LOCKED_OUT, Values.bool(true)), host.outputs());
     }
 
     /** Returns whether a silent host's machine runs and keeps skep out. Such a host must not be called lost. */
     public static boolean isLockOut(Observed host) {
         return host instanceof Observed.Present present
                 && present.values().get(LOCKED_OUT).equals(Values.bool(true));
-    }
-
-    /** Returns the failure that another attempt to connect would have, or empty if the host is not silent. */
-    public static Optional<NoAnswerException> failure(Observed host) {
-        return reason(host)
-                .map(NoAnswerException::new)
-                .map(failure -> isLockOut(host) ? new LockedOutException(failure) : failure);
     }
 
     /** Returns how the attempt to connect failed, or empty if the host is not silent. */

@@ -35,7 +35,7 @@ import io.skep.provision.archive.ArchiveSpec;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.OriginalSettings;
-import io.skep.provision.engine.daemon.OverriddenTags;
+import io.skep.provision.engine.images.OverriddenTags;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;

@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.images.PresentImages;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.List;

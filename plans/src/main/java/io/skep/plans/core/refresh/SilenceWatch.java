@@ -5,8 +5,10 @@ import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
@@ -34,7 +36,7 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
             throws RemoteException, InterruptedException {
         Optional<NoAnswerException> silence =
-                Optional.ofNullable(observed.get(host)).flatMap(Silence::failure);
+                Optional.ofNullable(observed.get(host)).flatMap(SilenceWatch::repeatedFailure);
         if (silence.isPresent()) {
             throw silence.get();
         }
@@ -71,8 +73,7 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     /** A host that has not been observed yet is being read by its driver, which may try other addresses than its own. */
     private void noteSilence(Address host, RemoteException failure) {
         observed.computeIfPresent(
-                host,
-                (_, found) -> found instanceof Observed.Present present ? Silence.noted(present, failure) : found);
+                host, (_, found) -> found instanceof Observed.Present present ? noted(present, failure) : found);
     }
 
     /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */
@@ -95,5 +96,17 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return hosts.connect(host, outputs);
+    }
+
+    private static Observed noted(Observed.Present host, RemoteException failure) {
+        String reason = FailureMessage.of(failure);
+        return LockedOutException.explains(failure) ? Silence.lockedOut(host, reason) : Silence.noted(host, reason);
+    }
+
+    /** Returns the failure that another attempt to connect would have, or empty if the host is not silent. */
+    private static Optional<NoAnswerException> repeatedFailure(Observed host) {
+        return Silence.reason(host)
+                .map(NoAnswerException::new)
+                .map(failure -> Silence.isLockOut(host) ? new LockedOutException(failure) : failure);
     }
 }

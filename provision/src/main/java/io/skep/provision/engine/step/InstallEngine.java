@@ -21,7 +21,6 @@ import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.HostSetup;
-import io.skep.provision.engine.daemon.InitialRanges;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;

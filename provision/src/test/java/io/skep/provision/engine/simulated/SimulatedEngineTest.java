@@ -10,7 +10,7 @@ import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.images.PresentImages;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.debian.DebianPackages;
 import io.skep.provision.engine.installer.registry.EngineSources;

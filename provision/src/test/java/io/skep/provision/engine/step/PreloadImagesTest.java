@@ -13,7 +13,7 @@ import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.images.PresentImages;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.images.PresentImages;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PreloadImages;
 import io.skep.provision.facts.HostFacts;

@@ -1,4 +1,4 @@
-package io.skep.provision.engine.daemon;
+package io.skep.provision.engine.images;
 
 import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
+import io.skep.provision.engine.daemon.EngineStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

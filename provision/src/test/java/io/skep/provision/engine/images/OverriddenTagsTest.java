@@ -1,4 +1,4 @@
-package io.skep.provision.engine.daemon;
+package io.skep.provision.engine.images;
 
 import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;

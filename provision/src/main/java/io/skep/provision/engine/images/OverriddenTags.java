@@ -1,4 +1,4 @@
-package io.skep.provision.engine.daemon;
+package io.skep.provision.engine.images;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;

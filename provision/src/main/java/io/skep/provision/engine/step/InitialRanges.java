@@ -1,8 +1,10 @@
-package io.skep.provision.engine.daemon;
+package io.skep.provision.engine.step;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.network.BridgeRanges;
 import io.skep.plans.network.LocalPools;
+import io.skep.provision.engine.daemon.HostSetup;
+import io.skep.provision.engine.daemon.LogLimit;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
