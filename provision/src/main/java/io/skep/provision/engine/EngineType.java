@@ -110,8 +110,8 @@ public final class EngineType
 
     /**
      * Notes that a removed setting returns to the value that it had before skep set it. The note cannot show that
-     * value: original values may hold credentials, so they are stored only on the host. Also notes what a patch run
-     * restarts outside Docker.
+     * value: original values may hold credentials, so they are stored only on the host. Also notes what a change
+     * does to the rest of the server.
      */
     @Override
     public List<String> notes(Change.Update update) {
@@ -126,6 +126,11 @@ public final class EngineType
                         .anyMatch(difference -> difference.path().equals(EngineSpec.PATCH_LEVEL))
                 && EngineSpec.of(update.after()).patchLevel().isSet()) {
             notes.add("an upgraded package may restart its own service");
+        }
+        if (update.differences().stream()
+                .anyMatch(difference -> difference.path().equals(EngineSpec.OPTIONS + "[\"icc\"]")
+                        && difference.after().equals(Values.bool(false)))) {
+            notes.add("containers on the default bridge, also the host's own, will no longer reach each other");
         }
         return notes;
     }

@@ -21,6 +21,7 @@ import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.network.DefaultIngress;
 import io.skep.swarm.network.GatewayBridge;
+import io.skep.swarm.network.GossipPort;
 import io.skep.swarm.network.OverlayMtu;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +86,7 @@ public record InitSwarm(
 
     private void initialize(ApplyContext context, EngineApi engine, LocalPools localPools)
             throws RemoteException, InterruptedException {
+        GossipPort.requireFree(context, host);
         Entries desired = context.resolve(spec);
         NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
         NewSwarmNetwork network = NewSwarmNetwork.read(context, host, desired);

@@ -12,6 +12,7 @@ import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.EngineStart;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.network.GossipPort;
 import io.skep.swarm.service.rollout.FailedPull;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -315,7 +316,7 @@ public final class FakeEngine implements Connection {
             return Optional.of(
                     answers.getOrDefault(line, new CommandResult(0, "default via 192.0.2.1 dev eth0\n", "")));
         }
-        if (command.equals(FailedPull.READ_LOG)) {
+        if (command.equals(FailedPull.READ_LOG) || command.equals(GossipPort.IS_HELD)) {
             return Optional.of(answers.getOrDefault(line, new CommandResult(1, "", "")));
         }
         if (line.startsWith("journalctl -u docker -n 20000 ")) {

@@ -29,6 +29,7 @@ import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.network.GatewayBridge;
+import io.skep.swarm.network.GossipPort;
 import io.skep.swarm.network.NetworkFit;
 import io.skep.swarm.network.OverlayMtu;
 import io.skep.swarm.node.model.NodeDocument;
@@ -151,6 +152,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
 
     private void join(ApplyContext context, EngineApi engine, LocalPools localPools)
             throws RemoteException, InterruptedException {
+        GossipPort.requireFree(context, host());
         NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
         String availability = NodeSpec.of(context.resolve(spec)).availability().get();
         // The host is in no swarm by now, so it has no old tasks to hide.

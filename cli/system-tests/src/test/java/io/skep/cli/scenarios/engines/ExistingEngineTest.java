@@ -85,6 +85,16 @@ class ExistingEngineTest extends FleetFixture {
     }
 
     @Test
+    void the_plan_says_that_hardening_separates_the_containers_on_the_default_bridge() throws IOException {
+        createHostWithExistingConfig("engine {}");
+        writeHost("engine { hardening = \"cis\" }");
+        assertThat(unwrappedOutput(0, "plan")).contains("will no longer reach each other");
+
+        writeHost("engine {\nhardening = \"cis\"\noptions = { icc = true }\n}");
+        assertThat(unwrappedOutput(0, "plan")).doesNotContain("will no longer reach each other");
+    }
+
+    @Test
     void reads_an_existing_daemon_json_even_if_no_engine_is_installed() throws IOException {
         createHostWithExistingConfig("");
         writeHost("engine { insecure_registries = [\"new:5000\"] }");

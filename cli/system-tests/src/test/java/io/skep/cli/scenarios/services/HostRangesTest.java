@@ -8,6 +8,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.warning.EngineWarnings;
 import io.skep.provision.warning.SettingWarnings;
+import io.skep.swarm.network.GossipPort;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,18 @@ class HostRangesTest extends FleetFixture {
                 "engine {}\n  swarm { role = \"worker\"",
                 "engine { options = { iptables = true } }\n  swarm { role = \"worker\"");
         assertThat(succeed("plan")).doesNotContain("iptables-off-on-node");
+    }
+
+    @Test
+    void an_engine_that_still_holds_its_last_swarms_port_joins_only_after_a_restart() throws IOException {
+        world.engine("w").answers(GossipPort.IS_HELD, new CommandResult(0, "", ""));
+        addNodes();
+
+        assertThat(unwrap(output(6, "apply", "-auto-approve"))).contains("port 7946", "sudo systemctl restart docker");
+        assertThat(world.engine("w").member().state()).isEqualTo("inactive");
+
+        world.engine("w").answers(GossipPort.IS_HELD, new CommandResult(1, "", ""));
+        apply();
     }
 
     @Test
