@@ -17,13 +17,19 @@ probe() {
 look_up=(getent ahostsv4 db.corp.test.)
 reach=(ping -nq -c 1 -W 3)
 
+# ufw forwards any ping. The other guest has no server, so its refusal shows that packets pass.
+guest_answers() {
+  local answer
+  answer=$(LC_ALL=C nsenter --net=/run/netns/guest1 timeout 3 bash -c '</dev/tcp/198.19.255.2/9' 2>&1) || [[ $answer == *refused* ]]
+}
+
 probe_host() {
   local range machine
   probe 'name resolution on the host' "${look_up[@]}"
   while read -r range machine; do
     probe "the way to $range on the host" "${reach[@]}" "$machine"
   done <$home/machines
-  probe 'the way between the guests on br0' nsenter --net=/run/netns/guest1 "${reach[@]}" 198.19.255.2
+  probe 'the way between the guests on br0' guest_answers
 }
 
 # probe_container NAME PID RESOLV_CONF: its image may have no programs, so the host's run with its network and resolv.conf.

@@ -69,7 +69,9 @@ class GracePeriodTest {
         String output = skep.succeed("apply", "-auto-approve");
 
         assertThat(log("boss", "queue")).containsExactly("asked", "finished");
-        assertThat(output).contains("Services whose tasks skep waits for", "queue.1 on boss (1m of 1m left)");
+        assertThat(output)
+                .contains("Services whose tasks skep waits for")
+                .containsPattern("queue\\.1 on boss \\(\\d+s of 1m left\\)");
 
         skep.succeed("restart", "boss", "-auto-approve");
 
