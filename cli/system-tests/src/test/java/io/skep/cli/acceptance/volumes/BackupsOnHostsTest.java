@@ -191,10 +191,10 @@ class BackupsOnHostsTest {
         shell(lab, "rm /srv/starts");
     }
 
-    /** Kills a backup while the data is aside, and restarts the engine as a reboot would. */
+    /** Kills a backup while the data is aside, and restarts the engine as a reboot would. Its restic keeps reading, so it is not stuck. */
     private static void survivesPowerLoss(Skep skep, Lab lab) throws Exception {
         shell(lab, """
-                printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { hostname > /srv/held; sleep 999; }' > /usr/local/bin/restic
+                printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { hostname > /srv/held; while cat /bin/sh > /dev/null; do sleep 1; done; }' > /usr/local/bin/restic
                 chmod +x /usr/local/bin/restic
                 systemd-run --quiet --unit held sh /etc/skep/timers/volume-db.backup now""");
         Await.that("the backup holds the data").until(() -> shell(lab, "ls /srv"), files -> files.contains("held"));
