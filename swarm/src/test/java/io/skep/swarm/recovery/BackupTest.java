@@ -18,6 +18,7 @@ import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.network.GossipPort;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +112,9 @@ class BackupTest {
         fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
                 .containsExactly(
-                        HostLinks.READ.line(), RaftCommands.pack(DATA_ROOT).line());
+                        GossipPort.IS_HELD.line(),
+                        HostLinks.READ.line(),
+                        RaftCommands.pack(DATA_ROOT).line());
     }
 
     @Test

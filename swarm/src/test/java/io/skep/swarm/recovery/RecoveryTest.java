@@ -19,6 +19,7 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.network.GossipPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -114,6 +115,7 @@ class RecoveryTest {
                 .doesNotContain("AutoLock");
         assertThat(fleet.engine("a").commands())
                 .startsWith(
+                        GossipPort.IS_HELD.line(),
                         HostLinks.READ.line(),
                         SwarmDirectory.copy("/var/lib/docker", TIMESTAMP).line());
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("Removed manager b"));
