@@ -41,10 +41,12 @@ local function complete(typed)
   vim.api.nvim_win_set_cursor(0, { line, #typed })
   local client = vim.lsp.get_clients({ name = "skep" })[1]
   local position = vim.lsp.util.make_position_params(0, client.offset_encoding)
-  local result = assert(client:request_sync("textDocument/completion", position, TIMEOUT_MILLISECONDS, 0)).result
+  -- For the buffer number 0, Neovim would not send the edit that it is still holding back.
+  local buffer = vim.api.nvim_get_current_buf()
+  local result = assert(client:request_sync("textDocument/completion", position, TIMEOUT_MILLISECONDS, buffer)).result
   local item = vim.iter(result.items or result):find(function(item) return vim.startswith(item.label, vim.trim(typed)) end)
   assert(item, "Nothing completes " .. typed .. ": " .. vim.inspect(result))
-  vim.lsp.util.apply_text_edits({ item.textEdit }, vim.api.nvim_get_current_buf(), client.offset_encoding)
+  vim.lsp.util.apply_text_edits({ item.textEdit }, buffer, client.offset_encoding)
   report("after completion", vim.api.nvim_get_current_line():match("^%s*[%w_]+"))
   vim.cmd.delete()
 end
