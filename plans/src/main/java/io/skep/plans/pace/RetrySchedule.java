@@ -58,7 +58,7 @@ final class RetrySchedule {
         return failure == Reception.REFUSED || failure == Reception.CLOSED;
     }
 
-    /** Returns the time that must pass after the last attempt, whoever makes the next. */
+    /** Returns the time that must pass after the last attempt before any caller makes the next. */
     Duration gap() {
         return last == Reception.ADMITTED || last == Reception.ABSENT || hurriedAttempts > 0 ? Duration.ZERO : delay();
     }

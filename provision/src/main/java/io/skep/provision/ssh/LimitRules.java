@@ -22,7 +22,7 @@ final class LimitRules {
     private static final Pattern LIMIT =
             Pattern.compile("-m (recent|hashlimit|limit)\\b|limit rate|xt match \"?(recent|hashlimit)");
 
-    /** A limit on a rule that only logs keeps nobody out, and most firewalls have one. */
+    /** A limit on a rule that only logs refuses no connection, and most firewalls have one. */
     private static final Pattern LOGS_ONLY =
             Pattern.compile("-j (NF)?LOG\\b|xt target \"?LOG|\\blog\\b(?!.*\\b(accept|drop|reject|jump|goto)\\b)");
 

@@ -29,7 +29,7 @@ public final class InitialRanges {
     private InitialRanges() {}
 
     /**
-     * Returns the first {@code daemon.json} with pools that are free. It is unchanged if somebody has chosen the pools,
+     * Returns the first {@code daemon.json} with pools that are free. It is unchanged if the pools are already set,
      * or if the engine will do no harm by itself.
      *
      * @param progress is told the choice

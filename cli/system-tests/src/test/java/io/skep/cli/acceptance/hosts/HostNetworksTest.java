@@ -30,7 +30,7 @@ class HostNetworksTest {
             ip link set corp up
             """;
 
-    /** The containers ask nobody, because they only sleep. */
+    /** The containers send no query, because they only sleep. */
     private static final String CONTAINERS = """
             tar -chf - /bin/sleep $(ldd /bin/sleep | grep -o '/[^ ]*') | docker import - nap
             echo nameserver 192.0.2.1 > /etc/resolv.conf

@@ -81,7 +81,7 @@ class GracePeriodTest {
     }
 
     @Test
-    void tasks_finish_before_a_drained_node_reboots_whoever_has_stopped_them(@TempDir Path root)
+    void tasks_finish_before_a_drained_node_reboots_even_if_stopped_by_hand(@TempDir Path root)
             throws IOException, InterruptedException {
         Example example = Example.fromText(
                 COMMON + WORKER + service("agent", "mode = \"global\"\nconstraints = [\"node.role == worker\"]"),
