@@ -51,8 +51,17 @@ for suite in trixie sid; do
   [ $suite = sid ] || rm -rf docker.io docker-cli
 done
 
-# zypper takes a system without this package for broken.
+# The programs of containerd and runc are Debian's, so these packages only have versions.
 mkdir nothing
+for version in 1.7.24 1.7.28 2.2.1; do
+  rpm_of /srv/rocky/9/x86_64/stable containerd.io 0 $version 1.el9 nothing
+  for system in fedora amzn opensuse-leap; do rpm_of /srv/$system containerd 0 $version 1 nothing; done
+done
+for version in 1.2.5 1.3.4; do
+  for system in fedora amzn opensuse-leap; do rpm_of /srv/$system runc 0 $version 1 nothing; done
+done
+
+# zypper takes a system without this package for broken.
 rpm_of /srv/opensuse-leap glibc 0 2.38 150600.1.1 nothing
 
 mkdir /srv/arch

@@ -96,6 +96,9 @@ minimal() {
 
 rm /etc/os-release
 printf 'ID=%s\nVERSION_ID=%s\n' "$system" "$release" > /etc/os-release
+case $kept in
+dnf* | zypper) find "/srv/$system" \( -name 'containerd*-1.7.24-*' -o -name 'runc-1.2.5-*' \) -exec rpm -i --nosignature {} + ;;
+esac
 case $system in
 rocky) mkdir -p /etc/dnf/vars /etc/yum.repos.d && echo "$release" > /etc/dnf/vars/releasever ;;
 fedora) rpm_repository /etc/yum.repos.d 1 ;;

@@ -14,13 +14,14 @@ import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.rules.DataRootWarning;
+import io.skep.provision.engine.rules.ImageStoreWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.MembersKeepStorage;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
 import io.skep.provision.engine.rules.OwnersSettingsWarnings;
 import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.rules.RestartCauses;
+import io.skep.provision.engine.rules.RollbackWarning;
 import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortSurvey;
 import io.skep.provision.firewall.ClosedPortWarning;
@@ -115,7 +116,8 @@ public final class ProvisionTypes {
                 new OverwrittenSettingsWarning(),
                 new BundledImagesRule(),
                 new ManagerProxyWarning(),
-                new DataRootWarning(),
+                new ImageStoreWarnings(),
+                new RollbackWarning(),
                 new MembersKeepStorage(),
                 new VersionWarnings(),
                 new OwnersSettingsWarnings(),

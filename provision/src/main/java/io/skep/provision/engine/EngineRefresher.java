@@ -22,6 +22,7 @@ import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -105,18 +106,16 @@ record EngineRefresher(
             return new Observed.Absent();
         }
         EngineFiles files = EngineFiles.read(host, name);
-        survey(host, status, files.daemonJson());
+        EngineSurvey.Reading reading = survey(host, status, files.daemonJson());
         // The observed values start with the settings in the host's files. The rest is added one
         // attribute at a time.
         Entries values = withTls(observedSettings(files), host, files)
                 .with(EngineSpec.RUNNING, Values.bool(status.isOperational()))
-                .with(
-                        EngineSpec.RESTART_DUE,
-                        target.stored().isEmpty() && status.needsRestart() ? EngineSpec.TRUE : Value.NOTHING)
+                .with(EngineSpec.HELD, lacksHold(status) ? Values.bool(false) : Value.NOTHING)
                 .with(
                         EngineSpec.INTERRUPTED_CHANGE,
                         status.isOperational() && isInterrupted(host, status, files) ? EngineSpec.TRUE : Value.NOTHING)
-                .with(EngineSpec.VERSION, observedVersion(status))
+                .with(EngineSpec.VERSION, observedVersion(reading))
                 .with(EngineSource.ATTRIBUTE, observedSource(host))
                 .with(EngineSpec.PATCH_LEVEL, observedPatchLevel(host))
                 // A destroy reads on_destroy from the state. Report the stored value, so that a new configured value is
@@ -163,15 +162,36 @@ record EngineRefresher(
      * Records in the {@link EngineSurvey} what was seen on the host besides the engine's
      * attributes.
      */
-    private void survey(ReadOnlyConnection host, EngineStatus status, ObjectNode daemonJson)
+    private EngineSurvey.Reading survey(ReadOnlyConnection host, EngineStatus status, ObjectNode daemonJson)
             throws RemoteException, InterruptedException {
         boolean dockersRpms = EngineSources.getsDockersRpms(HostFacts.of(host), requested);
-        EngineSurvey.Reading reading = new EngineSurvey.Reading(
-                status.daemon().map(EngineStatus.Running::containerdVersion).orElse(""),
-                dockersRpms,
-                daemonJson.path("live-restore").asBoolean(false),
-                daemonJson.path("iptables").asBoolean(true));
+        EngineSurvey.Reading reading =
+                new EngineSurvey.Reading(status, readOffers(host, status), dockersRpms, daemonJson);
         EngineSurvey.of(context).readings().put(target.address(), reading);
+        return reading;
+    }
+
+    /** Asks the package manager, which takes a second, only if the plan may install something. */
+    private Optional<PackageOffers> readOffers(ReadOnlyConnection host, EngineStatus status)
+            throws RemoteException, InterruptedException {
+        boolean mayInstall = status.installed()
+                ? !requested.allowsVersion(status.binaryVersion())
+                        || requested.sourceOrDefault() != stored.sourceOrDefault()
+                : target.desired().isPresent();
+        Optional<EngineInstaller> installer = mayInstall
+                ? EngineSources.find(HostFacts.of(host), requested)
+                        .filter(found -> !(found instanceof EngineInstaller.FromFile))
+                : Optional.empty();
+        return installer.isEmpty() ? Optional.empty() : Optional.of(PackageOffers.read(host, installer.get()));
+    }
+
+    /** Returns whether {@code apt upgrade} would take the engine from its version. A script or the owner decides that for its own. */
+    private boolean lacksHold(EngineStatus status) {
+        return status.unheld()
+                && !status.installIncomplete()
+                && requested.version().isSet()
+                && Set.of(EngineSource.DISTRIBUTION, EngineSource.DOCKER, EngineSource.BUNDLE)
+                        .contains(requested.sourceOrDefault());
     }
 
     /**
@@ -246,11 +266,18 @@ record EngineRefresher(
 
     /**
      * Returns the configured or stored version constraint if the engine satisfies it, and otherwise the engine's full
-     * version. The value is absent if any version is acceptable.
+     * version. The value is absent if any version is acceptable. A package that has left the version of its running
+     * engine counts instead of that engine, if the host can get the version back.
      */
-    private Value observedVersion(EngineStatus status) {
-        String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-
+    private Value observedVersion(EngineSurvey.Reading reading) {
+        EngineStatus status = reading.status();
+        boolean packageLeft = status.needsRestart()
+                && requested.allowsVersion(status.version())
+                && !requested.allowsVersion(status.binaryVersion());
+        if (packageLeft && isOffered(reading)) {
+            return Values.text(status.binaryVersion());
+        }
+        String version = status.version();
         Optional<String> matching = Stream.of(
                         requested.version().known(), stored.version().known())
                 .flatMap(Optional::stream)
@@ -261,6 +288,13 @@ record EngineRefresher(
                 .known()
                 .<Value>map(_ -> Values.text(matching.orElse(version)))
                 .orElse(Value.NOTHING);
+    }
+
+    private boolean isOffered(EngineSurvey.Reading reading) {
+        return reading.offers().stream()
+                .flatMap(offers -> offers.engine().versions().stream())
+                .anyMatch(offered ->
+                        EngineVersion.matchesPackage(requested.version().known().orElseThrow(), offered));
     }
 
     /**

@@ -17,6 +17,7 @@ import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.EnginePart;
+import io.skep.provision.engine.step.HoldEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.PreloadImages;
@@ -59,6 +60,10 @@ public final class EngineSteps {
     /** The difference that a plan shows for an engine whose last change was interrupted. */
     static final Difference INTERRUPTED = new Difference(
             EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), /* forcesReplacement= */ false);
+
+    /** The difference that a plan shows for an engine whose packages are not held at its {@code version}. */
+    static final Difference UNHELD =
+            new Difference(EngineSpec.HELD, Values.bool(false), EngineSpec.TRUE, /* forcesReplacement= */ false);
 
     private EngineSteps() {}
 
@@ -122,7 +127,10 @@ public final class EngineSteps {
     private static List<Step> updateSteps(
             Change.Update update, Entries settings, String nodeAddress, String previousVersion) {
         List<Difference> differences = update.differences();
-        Set<EnginePart> parts = differences.stream().allMatch(INTERRUPTED::equals)
+        List<Difference> besidesHold = differences.stream()
+                .filter(difference -> !difference.equals(UNHELD))
+                .toList();
+        Set<EnginePart> parts = differences.isEmpty() || besidesHold.equals(List.of(INTERRUPTED))
                 ? EnumSet.allOf(EnginePart.class)
                 : differences.stream()
                         .map(difference -> EnginePart.of(EnginePart.topLevelAttribute(difference)))
@@ -183,6 +191,9 @@ public final class EngineSteps {
             // either.
             steps.add(
                     new InstallEngine(address, spec, scope.nodeAddress(), userChanges ? "" : scope.rollbackVersion()));
+        }
+        if (before.get(EngineSpec.HELD).equals(UNHELD.before())) {
+            steps.add(new HoldEngine(address));
         }
         if (parts.contains(EnginePart.SETTINGS)) {
             steps.add(new ConfigureEngine(

@@ -47,6 +47,7 @@ import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.EnginePart;
+import io.skep.provision.engine.step.HoldEngine;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
@@ -364,6 +365,9 @@ public final class EngineType
         if (observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)) {
             revised.add(EngineSteps.INTERRUPTED);
         }
+        if (observed.get(EngineSpec.HELD).equals(EngineSteps.UNHELD.before())) {
+            revised.add(EngineSteps.UNHELD);
+        }
         return revised;
     }
 
@@ -429,6 +433,7 @@ public final class EngineType
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.ofEntries(
                 Map.entry("InstallEngine", InstallEngine.class),
+                Map.entry("HoldEngine", HoldEngine.class),
                 Map.entry("ConfigureEngine", ConfigureEngine.class),
                 Map.entry("ConfigureDrainedEngine", ConfigureDrainedEngine.class),
                 Map.entry("ChangeEngine", ChangeEngine.class),

@@ -31,7 +31,7 @@ public final class OverwrittenSettings {
 
     private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
             EngineSpec.RUNNING,
-            EngineSpec.RESTART_DUE,
+            EngineSpec.HELD,
             EngineSpec.INTERRUPTED_CHANGE,
             EngineSpec.PRELOAD,
             EngineSpec.USERS,

@@ -116,6 +116,16 @@ public record Problem(
                 isError ? Severity.ERROR : Severity.WARNING, check, subject, message, "", manual(remedy + "."));
     }
 
+    /** Returns what a plan would warn of as a problem. The warning must have a hint. */
+    public static Problem of(String check, Subject subject, Diagnostic warning) {
+        return warning(
+                check,
+                subject,
+                warning.summary(),
+                warning.detail().replaceFirst("\\.$", ""),
+                manual(warning.hint().orElseThrow()));
+    }
+
     public static List<NextStep> manual(String instruction) {
         return List.of(new NextStep.Manual(instruction));
     }
@@ -186,6 +196,7 @@ public record Problem(
             case "clock" -> EngineWarnings.HOST_CLOCK_SKEW;
             case "kernel", "dns" -> EngineWarnings.HOST_NETWORK_PROBLEM;
             case "apparmor" -> EngineWarnings.APPARMOR_NOT_APPLIED;
+            case "rollback" -> EngineWarnings.ROLLBACK_UNAVAILABLE;
             default -> EngineWarnings.PREFLIGHT_INCONCLUSIVE;
         };
     }

@@ -83,6 +83,11 @@ public final class SimulatedComputer {
         engine.stop();
     }
 
+    /** Releases the hold on the engine's package and installs a version, as {@code apt upgrade} does. */
+    public synchronized void installEngineByHand(String version) {
+        engine.installOutsideOfSkep(version);
+    }
+
     /** Sets whether the disk is full. */
     public synchronized void setDiskFull(boolean full) {
         diskFull = full;

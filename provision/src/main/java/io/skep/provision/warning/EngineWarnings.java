@@ -34,8 +34,8 @@ public final class EngineWarnings {
             "engine-version-caveat",
             "Engine version has a caveat",
             "The plan installs a version of Docker Engine with a reported fault or a changed default that"
-                    + " matters only in some situations. Only the plan that brings the version to a node has this"
-                    + " warning.",
+                    + " matters only in some situations. Only the run that brings the version to a node has this"
+                    + " warning, and `skep doctor` repeats it.",
             "Read whether the situation can arise in your swarm. If so, choose another `version` or"
                     + " follow the warning's hint.");
 
@@ -82,12 +82,45 @@ public final class EngineWarnings {
 
     public static final WarningType IMAGES_OUTSIDE_DATA_ROOT = WarningType.notice(
             "images-outside-data-root",
-            "data_root may not hold the images",
-            "An engine that is first installed as version 29 or later keeps images and container layers"
-                    + " in `/var/lib/containerd`, whatever `data_root` says. skep does not move that directory,"
-                    + " because other programs may use the same containerd.",
-            "For a new engine, set `storage_driver = \"overlay2\"` to keep the images under `data_root`."
-                    + " Otherwise set `root` in `/etc/containerd/config.toml`.");
+            "data_root does not hold the images",
+            "The engine uses containerd's image store, which keeps images and container layers in"
+                    + " `/var/lib/containerd`, whatever `data_root` says. Version 29 chooses that store on an empty data"
+                    + " root. skep does not move the directory, because other programs may use the same containerd.",
+            "Move the directory, and set `root` in `/etc/containerd/config.toml`. Or set"
+                    + " `features = { containerd-snapshotter = false }` in the engine's `options`, which hides the images"
+                    + " that it has.");
+
+    public static final WarningType STORAGE_OPTS_IGNORED = WarningType.notice(
+            "storage-opts-ignored",
+            "storage_opts have no effect",
+            "The engine uses containerd's image store, and only the classic store has these options. So a quota such as"
+                    + " `overlay2.size` limits no container.",
+            "Set `features = { containerd-snapshotter = false }` in the engine's `options`, which hides the images that it"
+                    + " has. A quota also needs a data root on XFS that is mounted with `pquota`.");
+
+    public static final WarningType PACKAGE_AHEAD_OF_ENGINE = WarningType.notice(
+            "package-ahead-of-engine",
+            "Another engine version is installed",
+            "The engine's package was changed outside of skep, as by `apt upgrade`, and the previous version still runs."
+                    + " The next restart or reboot starts the installed one, without the checks of an upgrade.",
+            "Run `skep restart` for the host, which drains its node first. To keep an engine at one version, set `version`.");
+
+    public static final WarningType ROLLBACK_UNAVAILABLE = WarningType.hazard(
+            Risk.OUTAGE,
+            "rollback-unavailable",
+            "Upgrade cannot be rolled back",
+            "The engine has `on_failure = \"rollback\"`, but its package source no longer offers the version that runs now."
+                    + " Ubuntu drops each version that it supersedes. If the upgrade fails, the node stays drained.",
+            "Try the new version on one node first, with `canary` in the `upgrade` block. Docker's own repository keeps"
+                    + " its old versions.");
+
+    public static final WarningType RUNTIME_NOT_UPGRADED = WarningType.notice(
+                    "runtime-not-upgraded",
+                    "containerd or runc was not upgraded",
+                    "`patch_level` or an upgrade of the engine found an update of containerd or runc, which the package"
+                            + " manager could not install. The engine keeps working with the previous version.",
+                    "Fix the cause that the warning quotes, and set `patch_level` to a new value.")
+            .outsidePlans();
 
     public static final WarningType ENGINE_SETTINGS_REPLACED = WarningType.notice(
             "engine-settings-replaced",

@@ -3,6 +3,7 @@ package io.skep.provision.fake;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.PreflightContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -28,6 +29,7 @@ public final class FakeHostContext implements PreflightContext {
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
+    private final List<Diagnostic> warnings = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
     private boolean declaresRestarts = true;
@@ -156,6 +158,17 @@ public final class FakeHostContext implements PreflightContext {
     @Override
     public void progress(String line) {
         progressLines.add(line);
+    }
+
+    @Override
+    public void warn(Diagnostic warning) {
+        warnings.add(warning);
+        PreflightContext.super.warn(warning);
+    }
+
+    /** Returns the warnings that steps have raised. */
+    public List<Diagnostic> warnings() {
+        return List.copyOf(warnings);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.skep.cli.view.plan.OmissionsView;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.warning.CommandWarnings;
+import io.skep.cli.warning.LateWarnings;
 import io.skep.cli.warning.RemainingWork;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.ApplyOperation;
@@ -319,6 +320,7 @@ public final class ApplyWorkflow {
             OperationContext context = contextFor.apply(interruptHandler);
             return new ApplyOperation(context, stop, preflight, operation)
                     .readingBack(new ClusterReadBack(context.parallelism()))
+                    .checking(LateWarnings.check(session.planner().isStrict()))
                     .run(plan, refresh);
         }
     }

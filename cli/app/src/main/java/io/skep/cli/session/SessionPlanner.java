@@ -251,9 +251,13 @@ public final class SessionPlanner {
                 .toList());
     }
 
+    public boolean isStrict() {
+        return session.options().isStrict();
+    }
+
     /** Throws {@link PreflightFailure} if {@code -strict} is set and the plan has a hazard that is not accepted. */
     public void requireNoHazard(Plan plan) {
-        if (session.options().isStrict()) {
+        if (isStrict()) {
             StrictMode.requireNoHazard(plan.warnings());
         }
     }

@@ -50,6 +50,9 @@ public record ClusterHealth(
         inputs.cluster()
                 .filter(_ -> !inputs.isChanging())
                 .ifPresent(cluster -> problems.addAll(cluster.unprotectedData()));
+        inputs.cluster()
+                .filter(_ -> !inputs.isChanging())
+                .ifPresent(cluster -> problems.addAll(cluster.engines().problems()));
         problems.addAll(new StateProblems(inputs, remedies).find(drift));
         problems.sort(Comparator.comparing(problem -> !problem.isError()));
         return new ClusterHealth(

@@ -16,6 +16,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.SourceFile;
+import io.skep.provision.engine.rules.RunningEngines;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.status.SwarmStatus;
@@ -121,6 +122,10 @@ public record ClusterReading(
                 .flatMap(HostProbe::unreachable)
                 .<Observed>map(Observed.Unreachable::new)
                 .orElseGet(() -> refresh.context().observed(address));
+    }
+
+    public RunningEngines engines() {
+        return new RunningEngines(state, refresh);
     }
 
     /** Returns whether a host's engine runs and responds. */

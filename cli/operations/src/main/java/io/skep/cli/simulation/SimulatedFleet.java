@@ -274,6 +274,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         host.updateHeartbeat();
     }
 
+    /** Installs a version of a host's engine outside of skep. The running engine keeps its own until it restarts. */
+    public synchronized void installEngineByHand(String name, String version) {
+        host(machine(name)).computer().installEngineByHand(version);
+    }
+
     /** Sets how far a host's clock is ahead of the fleet's. A negative value sets it behind. */
     public void skew(String name, Duration skew) {
         engine(name).skew(skew);

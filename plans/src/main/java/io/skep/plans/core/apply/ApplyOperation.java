@@ -57,6 +57,7 @@ public final class ApplyOperation {
     private final Preflight preflight;
     private final String name;
     private final ReadBack readBack;
+    private final LateCheck lateCheck;
 
     /** Creates an operation that skips the preflight checks. */
     public ApplyOperation(OperationContext context, StopSignal stopSignal) {
@@ -74,16 +75,22 @@ public final class ApplyOperation {
      *     later uses the name to decide whether to suggest {@code skep apply}.
      */
     public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight, String name) {
-        this(context, stopSignal, preflight, name, ReadBack.NONE);
+        this(context, stopSignal, preflight, name, ReadBack.NONE, LateCheck.NONE);
     }
 
     private ApplyOperation(
-            OperationContext context, StopSignal stopSignal, Preflight preflight, String name, ReadBack readBack) {
+            OperationContext context,
+            StopSignal stopSignal,
+            Preflight preflight,
+            String name,
+            ReadBack readBack,
+            LateCheck lateCheck) {
         this.context = context;
         this.stopSignal = stopSignal;
         this.preflight = preflight;
         this.name = name;
         this.readBack = readBack;
+        this.lateCheck = lateCheck;
     }
 
     /**
@@ -91,7 +98,12 @@ public final class ApplyOperation {
      * stopped.
      */
     public ApplyOperation readingBack(ReadBack reader) {
-        return new ApplyOperation(context, stopSignal, preflight, name, reader);
+        return new ApplyOperation(context, stopSignal, preflight, name, reader, lateCheck);
+    }
+
+    /** Returns a copy that runs a check between the steps. */
+    public ApplyOperation checking(LateCheck check) {
+        return new ApplyOperation(context, stopSignal, preflight, name, readBack, check);
     }
 
     /**
@@ -113,7 +125,7 @@ public final class ApplyOperation {
     public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
         Hosts remembering = planned.map(RefreshSnapshot::hosts)
                 .orElseGet(() -> new RememberingHosts(context.hosts(), context.clock()::now));
-        return new ApplyOperation(context.withHosts(remembering), stopSignal, preflight, name, readBack)
+        return new ApplyOperation(context.withHosts(remembering), stopSignal, preflight, name, readBack, lateCheck)
                 .runUnderLock(plan, planned, context);
     }
 
@@ -371,7 +383,8 @@ public final class ApplyOperation {
                     new RefreshCache(),
                     deleted::contains,
                     resourcesAfterPlan());
-            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal);
+            LateCheck.Watch watch = lateCheck.start(plan, view.desired(), view, refresh.cache());
+            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal, watch);
             boolean destroysEverything = plan.desired().isEmpty();
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),
@@ -382,6 +395,7 @@ public final class ApplyOperation {
                             context.listener())
                     .run();
             stepWarnings.addAll(runner.warnings());
+            stepWarnings.addAll(watch.warnings());
             result.fatalError().ifPresent(cause -> {
                 throw new JournalWriter.WriteException(cause);
             });

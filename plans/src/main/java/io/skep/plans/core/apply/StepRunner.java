@@ -58,6 +58,7 @@ final class StepRunner {
 
     private final StoredJson json;
     private final StopSignal stopSignal;
+    private final LateCheck.Watch watch;
     private final List<Diagnostic> warnings = new CopyOnWriteArrayList<>();
 
     /** The outcome of a step. */
@@ -93,7 +94,8 @@ final class StepRunner {
             JournalEntries journalEntries,
             DeferredConditions conditions,
             StoredJson json,
-            StopSignal stopSignal) {
+            StopSignal stopSignal,
+            LateCheck.Watch watch) {
         this.view = view;
         this.redactor = view.context().redactor();
         this.revealed = redactor.withoutSecrets();
@@ -101,7 +103,7 @@ final class StepRunner {
         this.journal = journal;
         this.journalEntries = journalEntries;
         this.stopSignal = stopSignal;
-
+        this.watch = watch;
         this.json = json;
     }
 
@@ -179,6 +181,7 @@ final class StepRunner {
                 planned.effects(),
                 () -> detachedId(planned),
                 warnings::add);
+        watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         while (true) {

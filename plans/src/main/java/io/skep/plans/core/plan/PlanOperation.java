@@ -232,7 +232,8 @@ public final class PlanOperation {
                 _ -> false,
                 new Round(topology, refresh, new Decisions()).pinned().resources());
         SurveyResults surveys = refresh.surveys().with(PreloadedServices.class, PreloadedServices.read(view));
-        return new RefreshSnapshot(refresh.observed(), refresh.outputs(), refresh.pinned(), surveys, refresh.hosts());
+        return new RefreshSnapshot(
+                refresh.observed(), refresh.outputs(), refresh.pinned(), surveys, refresh.hosts(), refresh.cache());
     }
 
     private PlanResult plan(Round round, State state, PlanOptions options, SurveyResults surveys) {

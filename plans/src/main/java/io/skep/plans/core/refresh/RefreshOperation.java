@@ -94,6 +94,7 @@ public final class RefreshOperation {
                 PlanOptions.of(PlanOptions.Mode.REFRESH_ONLY),
                 directives);
         ReadContext view = refresher.readContext(state, refresh);
-        return new RefreshResult(refresh.observed(), Drift.detectUnignored(inputs, comparable, view), view);
+        return new RefreshResult(
+                refresh.observed(), Drift.detectUnignored(inputs, comparable, view), view, refresh.cache());
     }
 }

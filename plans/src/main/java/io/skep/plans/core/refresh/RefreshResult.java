@@ -1,6 +1,7 @@
 package io.skep.plans.core.refresh;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -14,8 +15,10 @@ import java.util.SortedMap;
  * @param drift the changes made outside skep: an update from the stored to the observed values, or a delete if the
  *     resource no longer exists
  * @param context a context for further reads
+ * @param cache what the reads have noted besides their results. The context starts with an empty one.
  */
-public record RefreshResult(SortedMap<Address, Observed> observed, List<Change> drift, ReadContext context) {
+public record RefreshResult(
+        SortedMap<Address, Observed> observed, List<Change> drift, ReadContext context, RefreshCache cache) {
     public RefreshResult {
         drift = List.copyOf(drift);
     }

@@ -60,13 +60,15 @@ public final class Refresher {
      *     as configured
      * @param surveys what the surveys read for a plan
      * @param hosts the connections that the refresh used, which in a plan remember their readings
+     * @param cache what the reads have noted besides their results
      */
     public record RefreshSnapshot(
             SortedMap<Address, Observed> observed,
             ResourceOutputs outputs,
             SortedMap<Address, PinnedSpec> pinned,
             SurveyResults surveys,
-            Hosts hosts) {
+            Hosts hosts,
+            RefreshCache cache) {
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
@@ -188,7 +190,8 @@ public final class Refresher {
                     outputs,
                     new TreeMap<>(pinned),
                     pinSpecs && readStored ? survey() : SurveyResults.NONE,
-                    context.hosts());
+                    context.hosts(),
+                    view.cache());
         }
 
         private SurveyResults survey() throws InterruptedException {

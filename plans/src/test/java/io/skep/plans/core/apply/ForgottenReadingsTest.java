@@ -175,7 +175,8 @@ class ForgottenReadingsTest {
                     new JournalEntries(plan, view.resourceOutputs(), context.resolver()),
                     new DeferredConditions(plan.metadata(), view.deferredValues()),
                     new StoredJson(new SecretDigest(plan.lineage()), context.types()),
-                    fixture.stopSignal);
+                    fixture.stopSignal,
+                    LateCheck.Watch.NONE);
 
             read("before");
             StepOutcome outcome = runner.run(planned);

@@ -85,6 +85,7 @@ public final class DaemonSettings {
                 .entries()
                 .forEach((key, value) -> putIfChanged(merged, key, JsonValues.toJson(value)));
         LogLimit.removeOnDriverChange(current, merged, spec);
+        removeClassicDriver(merged, spec);
         mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(removedSettings, LABELS));
         if (spec.get(EngineSpec.TLS) instanceof Entries) {
             putIfChanged(merged, TLS_VERIFY, merged.booleanNode(true));
@@ -161,6 +162,16 @@ public final class DaemonSettings {
             }
         }
         return result;
+    }
+
+    /** An engine that is to use containerd's image store does not start with the driver that skep chose for its data root. */
+    private static void removeClassicDriver(ObjectNode file, Entries spec) {
+        if (file.path("features").path("containerd-snapshotter").asBoolean(false)
+                && file.path("storage-driver").asString("").equals("overlay2")
+                && Values.entriesOf(spec, OPTIONS).entries().containsKey("features")
+                && !spec.entries().containsKey("storage_driver")) {
+            file.remove("storage-driver");
+        }
     }
 
     private static void putIfChanged(ObjectNode file, String key, JsonNode value) {

@@ -86,7 +86,7 @@ public final class EngineDowntime {
         }
         downtime.startContainers();
         if (removesMarker) {
-            EngineFiles.requireSuccess(host.connection().run(TlsFiles.removeCommand(RESTART_MARKER)));
+            downtime.forgetPostponed();
         }
         return outputs;
     }
@@ -192,6 +192,16 @@ public final class EngineDowntime {
             return refusal.isPresent() ? refusal : Optional.of(host.readFailureLog());
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a package that was installed without a restart has left {@link #RESTART_MARKER}. */
+    public boolean isPostponed() throws RemoteException, InterruptedException {
+        return host.connection().download(RESTART_MARKER).isPresent();
+    }
+
+    /** Removes {@link #RESTART_MARKER} after a restart. */
+    public void forgetPostponed() throws RemoteException, InterruptedException {
+        EngineFiles.requireSuccess(host.connection().run(TlsFiles.removeCommand(RESTART_MARKER)));
     }
 
     /** Restarts containerd after an installation that did not. The containers keep running, but older engines restart with it. */

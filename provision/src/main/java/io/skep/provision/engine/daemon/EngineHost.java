@@ -1,6 +1,8 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -45,6 +47,16 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
                 List.of(EngineStatus.COMMAND),
                 Stream.concat(EngineDowntime.READ_PATHS.stream(), Stream.of(paths))
                         .toList());
+    }
+
+    /** Runs a package command that outlives the connection. Within one step, each {@code idSuffix} runs only once. */
+    public CommandResult runDetached(String idSuffix, Command command) throws RemoteException, InterruptedException {
+        return connection.runDetached(context.stepId() + "-" + idSuffix, command, line -> {
+            if (line.matches(
+                    "(Removing|Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
+                context.progress(line);
+            }
+        });
     }
 
     public EngineSnapshot snapshot() throws RemoteException, InterruptedException {

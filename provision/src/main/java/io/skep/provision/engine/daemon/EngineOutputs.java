@@ -57,8 +57,7 @@ public record EngineOutputs(
      * @param storedOutputs the engine's outputs in the state
      */
     public static Entries withPreviousVersion(Entries outputs, Entries storedOutputs, EngineStatus status) {
-        String currentVersion =
-                status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
+        String currentVersion = status.version();
         EngineOutputs stored = of(storedOutputs);
         return stored.version()
                 .filter(storedVersion -> !storedVersion.equals(currentVersion))

@@ -25,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param binaryVersion the version of the installed dockerd binary, or empty if unknown
  * @param installIncomplete whether the installation of its packages is in progress or was interrupted
  * @param changePending whether an earlier change of its settings was interrupted
+ * @param unheld whether it is a package that {@code apt upgrade} would upgrade
  * @param daemon what the running engine reports, or empty if it does not respond
  */
 public record EngineStatus(
@@ -33,6 +34,7 @@ public record EngineStatus(
         String binaryVersion,
         boolean installIncomplete,
         boolean changePending,
+        boolean unheld,
         Optional<Running> daemon) {
     private static final String INFO_FORMAT = "{\"driver\":{{json .Driver}},\"status\":{{json .DriverStatus}},"
             + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
@@ -58,11 +60,18 @@ public record EngineStatus(
             fi
             [ ! -e %s ] || echo pending
             command -v docker > /dev/null || ! pidof dockerd > /dev/null || echo without-cli
-            dpkg-query -W -f '${db:Status-Status}\n' docker.io docker-ce containerd containerd.io runc 2> /dev/null |
-              grep -qE '^(unpacked|half-|triggers-)' && echo unfinished
+            packages=$(dpkg-query -W -f '${Package} ${db:Status-Want} ${db:Status-Status}\n' docker.io docker-ce containerd containerd.io runc 2> /dev/null)
+            case $packages in *' unpacked'* | *' half-'* | *' triggers-'*) echo unfinished ;; esac
+            case $packages in *'docker.io install installed'* | *'docker-ce install installed'*) echo unheld ;; esac
             if [ -n "$server" ]; then
               echo "version $server"
-              echo "info $(timeout 30 docker info --format '%s')"
+              info=$(timeout 30 docker info --format '%s')
+              echo "info $info"
+              case $info in *io.containerd.snapshotter*)
+                root=${info#*'"root":"'}
+                images=$(sed -n "s/^ *root *= *[\\"']\\(\\/[^\\"']*\\).*/\\1/p; /^ *\\[/q" /etc/containerd/config.toml 2> /dev/null)
+                [ -d "${root%%%%'"'*}/containerd/daemon" ] || echo "images $(readlink -f "${images:-/var/lib/containerd}")" ;;
+              esac
             fi
             """.formatted(Rootless.SAFE_TO_QUERY, EngineFiles.BACKUP_DIRECTORY, INFO_FORMAT);
 
@@ -84,6 +93,7 @@ public record EngineStatus(
      * @param containerdVersion the version of its containerd, or empty if unknown
      * @param storageDriver the storage driver in use
      * @param usesContainerdStore whether it uses containerd's image store, whose image IDs differ from those of the classic store
+     * @param containerdRoot the directory of the system's containerd, if that holds the images
      * @param dataRoot the data root in use
      * @param containers the number of containers, running or not
      * @param images the number of images
@@ -97,6 +107,7 @@ public record EngineStatus(
             String containerdVersion,
             String storageDriver,
             boolean usesContainerdStore,
+            Optional<String> containerdRoot,
             String dataRoot,
             long containers,
             long images,
@@ -117,6 +128,16 @@ public record EngineStatus(
     /** Returns whether the engine responds and has a working runc to start containers with. */
     public boolean isOperational() {
         return daemon.filter(running -> running.components().contains("runc")).isPresent();
+    }
+
+    /** Returns the running version, or else the installed one, or else an empty string. */
+    public String version() {
+        return daemon.map(Running::version).orElse(binaryVersion);
+    }
+
+    /** Returns the version of the running engine's containerd, or an empty string. */
+    public String containerdVersion() {
+        return daemon.map(Running::containerdVersion).orElse("");
     }
 
     /** Returns whether the engine responds and has containers, running or not. */
@@ -169,10 +190,14 @@ public record EngineStatus(
                 binary.find() ? binary.group(1) : "",
                 lines.containsKey("unfinished"),
                 lines.containsKey("pending"),
-                parseRunning(lines.getOrDefault("version", ""), lines.getOrDefault("info", "")));
+                lines.containsKey("unheld"),
+                parseRunning(
+                        lines.getOrDefault("version", ""),
+                        lines.getOrDefault("info", ""),
+                        Optional.ofNullable(lines.get("images"))));
     }
 
-    private static Optional<Running> parseRunning(String version, String info) {
+    private static Optional<Running> parseRunning(String version, String info, Optional<String> containerdRoot) {
         Optional<ObjectNode> serverJson = JsonValues.parseObject(version);
         Optional<ObjectNode> infoJson = JsonValues.parseObject(info);
         // From 28.0, a `docker info` that is interrupted by its timeout still prints the template, with empty values.
@@ -198,6 +223,7 @@ public record EngineStatus(
                 containerdVersion,
                 infoJson.get().path("driver").asString(""),
                 infoJson.get().path("status").toString().contains("io.containerd.snapshotter"),
+                containerdRoot,
                 infoJson.get().path("root").asString(""),
                 infoJson.get().path("containers").asLong(0),
                 infoJson.get().path("images").asLong(0),

@@ -50,6 +50,17 @@ public interface EngineInstaller {
     /** Parses the output of {@link #listVersions} into versions, newest first. */
     List<String> parseVersions(String listing);
 
+    /** Returns a read-only command that lists what the package indexes offer, without updating them. */
+    default Command listOffers() {
+        return listVersions();
+    }
+
+    /** Parses the output of {@link #listOffers}. */
+    default PackageOffers parseOffers(String listing) {
+        PackageOffer engine = PackageOffer.ofNewest("docker", Optional.empty(), parseVersions(listing));
+        return new PackageOffers(engine, Optional.empty(), List.of(), /* outdated= */ false);
+    }
+
     /**
      * Returns whether a version satisfies the requested one, which can be an exact version, a prefix or a range. The
      * epoch may be omitted.
@@ -148,6 +159,17 @@ public interface EngineInstaller {
         /** Returns a long-running command that upgrades all packages that are not held. */
         @RequiresEffect({Effect.RestartsMachine.class, Effect.StartsMachine.class})
         Command upgradeSystem(HostFacts facts);
+    }
+
+    /** Holds containerd and runc together with the engine, so that only skep can upgrade them. */
+    interface WithRuntime extends EngineInstaller {
+
+        /**
+         * Returns a long-running command that upgrades one of the {@link PackageOffers#RUNTIME_PACKAGES}, and leaves
+         * the engine's packages and all holds as they are.
+         */
+        @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
+        Command upgradeRuntime(String name, String version);
     }
 
     /** Can uninstall the engine, because it knows which files it installed. */

@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Scripts;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
+import java.util.List;
 
 /** Script fragments shared by the installers for all package managers. */
 public final class PackageScript {
@@ -61,5 +62,22 @@ public final class PackageScript {
     public static Command checkDns(String files) {
         return Command.readOnly("sh", "-c", DNS_CHECK_SCRIPT.replace("FILES", files))
                 .withTimeout(Duration.ofSeconds(40));
+    }
+
+    /** Returns the lines of a failed package run that give its cause. */
+    public static String summarizeErrors(String output) {
+        List<String> lines = output.lines().distinct().toList();
+        // apt's final errors give the cause, unless it is a dependency. Its earlier lines only name what failed.
+        for (String pattern : List.of(".*\\sDepends: .* but .*", "E:.*", "dpkg: error.*", "Err:.*")) {
+            List<String> errors = lines.stream()
+                    .filter(line -> line.matches(pattern))
+                    .map(String::strip)
+                    .limit(3)
+                    .toList();
+            if (!errors.isEmpty()) {
+                return String.join("; ", errors);
+            }
+        }
+        return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
     }
 }

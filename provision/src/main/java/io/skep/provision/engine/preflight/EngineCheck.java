@@ -32,6 +32,7 @@ import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
+import io.skep.provision.engine.step.PreviousEngine;
 import io.skep.provision.engine.step.SettingsChange;
 import io.skep.provision.engine.step.StorageChange;
 import io.skep.provision.engine.step.UpdateDockerGroup;
@@ -55,6 +56,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param swarmMember whether the host will be in the swarm
  * @param hostToQuery which host, if any, the check can query
  * @param changesExistingNodes whether the plan changes or removes any existing swarm node
+ * @param planWarnsOfRollback whether the plan has said that an upgrade cannot be rolled back
  */
 record EngineCheck(
         PreflightContext context,
@@ -63,7 +65,8 @@ record EngineCheck(
         List<Step> steps,
         boolean swarmMember,
         HostToQuery hostToQuery,
-        boolean changesExistingNodes)
+        boolean changesExistingNodes,
+        boolean planWarnsOfRollback)
         implements EnginePreflight.HostCheck {
 
     private static final String LOG_DRIVER = "log-driver";
@@ -204,6 +207,7 @@ record EngineCheck(
         if (problems.stream().noneMatch(Problem::isError)) {
             if (installs) {
                 InstallEngine.prepareUpgrade(host, status, desired);
+                checkRollback(host, known, status).ifPresent(problems::add);
             } else if (status.isOperational() && before.environmentFile().equals(after.environmentFile())) {
                 checkLogSettings(host, before.daemonJson(), after.daemonJson()).ifPresent(problems::add);
             }
@@ -218,6 +222,21 @@ record EngineCheck(
                     before.daemonJson(),
                     resolveKnown(configure.get().spec()));
         }
+    }
+
+    /** Runs after the package indexes were updated, which is when a distribution's superseded version disappears. */
+    private Optional<Problem> checkRollback(EngineHost host, Entries known, EngineStatus status)
+            throws RemoteException, InterruptedException {
+        EngineSpec desired = EngineSpec.of(known);
+        String running = status.version();
+        boolean mayRollBack = desired.rollsBack() && status.isOperational() && !planWarnsOfRollback;
+        if (!mayRollBack || new PreviousEngine(host, running, /* wasInSwarm= */ false).isAvailable(known)) {
+            return Optional.empty();
+        }
+        return Optional.of(Problem.of(
+                "rollback",
+                Problem.Subject.ofHost(host.name(), engine.host()),
+                PreviousEngine.unavailable(engine, running)));
     }
 
     /**

@@ -21,6 +21,7 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.step.ChangeEngine;
 import io.skep.provision.engine.step.SettingsChange;
 import io.skep.provision.problem.Problem;
+import io.skep.provision.warning.EngineWarnings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class EnginePreflight {
                 plan.steps().stream().map(PlannedStep::step).collect(Collectors.groupingBy(Step::address));
         boolean changesExistingNodes = changes.values().stream()
                 .anyMatch(change -> change.address().is(Kinds.NODE) && !(change instanceof Change.Create));
+        boolean warnsOfRollback = plan.warnings().stream().anyMatch(EngineWarnings.ROLLBACK_UNAVAILABLE::matches);
         PlanEffects effects = plan.effects();
         plan.desired().forEach((engine, resource) -> {
             if (!engine.kind().equals(EngineType.KIND)) {
@@ -80,7 +82,8 @@ public final class EnginePreflight {
                                 engineSteps,
                                 swarmMember,
                                 hostToQuery(engine, host),
-                                changesExistingNodes));
+                                changesExistingNodes,
+                                warnsOfRollback));
             } else if (effects.has(engine.host(), Effect.RestartsEngine.class)
                     || effects.has(engine.host(), Effect.RestartsMachine.class)) {
                 addRestartCheck(effects, engine.host(), swarmMember);

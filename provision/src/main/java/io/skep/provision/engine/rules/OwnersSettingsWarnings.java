@@ -17,8 +17,6 @@ import java.util.Optional;
 /**
  * Warns of settings in a node's own {@code daemon.json} that do not suit a swarm. Docker does not allow {@code live-restore} there, so
  * the apply's preflight checks will refuse it. The plan only warns, because the file can still be corrected before the apply.
- *
- * <p>This reads the {@link EngineSurvey} that {@link VersionWarnings} provides.
  */
 public final class OwnersSettingsWarnings implements PlanCheck {
 

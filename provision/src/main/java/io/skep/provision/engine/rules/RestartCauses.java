@@ -65,7 +65,6 @@ public final class RestartCauses implements Forecast.Computed {
 
     private static String cause(Difference difference) {
         return switch (EnginePart.topLevelAttribute(difference)) {
-            case EngineSpec.RESTART_DUE -> "a version that is installed but not running yet";
             case EngineSpec.INTERRUPTED_CHANGE -> "an interrupted change of its settings";
             case EngineSpec.PATCH_LEVEL -> "patch_level";
             case EngineSpec.RESTARTS_FOR -> "a host setting that asks for it";

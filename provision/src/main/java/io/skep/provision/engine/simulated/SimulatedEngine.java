@@ -2,32 +2,27 @@ package io.skep.provision.engine.simulated;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
-import io.skep.provision.engine.daemon.ContainerCheck;
-import io.skep.provision.engine.daemon.DaemonValidation;
-import io.skep.provision.engine.daemon.DockerGroup;
-import io.skep.provision.engine.daemon.EngineContents;
 import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.HostNetwork;
-import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.Leftovers;
 import io.skep.provision.engine.daemon.Rootless;
-import io.skep.provision.engine.daemon.RootlessService;
-import io.skep.provision.engine.daemon.ServiceControl;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.images.PresentImages;
-import io.skep.provision.engine.spec.DaemonKeys;
+import io.skep.provision.engine.installer.binaries.BinaryArchive;
+import io.skep.provision.engine.installer.debian.AptPackages;
+import io.skep.provision.engine.installer.debian.AptPolicy;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.JsonValues;
-import io.skep.provision.engine.step.ChangeEngineUser;
+import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.engine.step.SystemPatches;
+import io.skep.provision.engine.store.DataRoot;
+import io.skep.provision.engine.store.ImageStore;
 import io.skep.provision.facts.HostFacts;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,6 +48,7 @@ public final class SimulatedEngine {
     private static final Map<String, String> REMOVALS = Stream.concat(
                     EngineFiles.PATHS.stream(), Stream.of(EngineDowntime.RESTART_MARKER))
             .collect(Collectors.toMap(path -> TlsFiles.removeCommand(path).line(), path -> path));
+    private static final String HOLD = AptPackages.hold().line();
     private static final CommandResult SUCCESS = new CommandResult(0, "", "");
     private static final CommandResult FAILURE = new CommandResult(1, "", "");
 
@@ -67,6 +63,14 @@ public final class SimulatedEngine {
     private String activeSocketConfig = "";
     /** The keyword of the source that the engine was installed from. */
     private String origin = "";
+
+    /** Whether the package is not held, so that an upgrade of the system would replace it. */
+    private boolean unheld;
+
+    /** The data roots on which the engine first started with containerd's image store. Any other has the classic one. */
+    private final TreeSet<String> rootsOfContainerd = new TreeSet<>();
+
+    private final TreeSet<String> usedRoots = new TreeSet<>();
 
     /**
      * Creates a simulation in which no engine is installed yet.
@@ -88,6 +92,12 @@ public final class SimulatedEngine {
     /** Stops the daemon, as if it had crashed. */
     public void stop() {
         runningVersion = "";
+    }
+
+    /** Releases the hold and installs another version, as {@code apt upgrade} does. A running engine keeps its version. */
+    public void installOutsideOfSkep(String version) {
+        installedVersion = version;
+        unheld = true;
     }
 
     /** Returns the running version, or an empty string if the engine is not running. */
@@ -114,7 +124,7 @@ public final class SimulatedEngine {
     public void reboot() {
         RestartForSettings.clearMarkers(files);
         files.remove(EngineDowntime.RESTART_MARKER);
-        runningVersion = installedVersion;
+        start();
         activeSocketConfig = files.getOrDefault(TlsFiles.SOCKET, "");
     }
 
@@ -180,13 +190,13 @@ public final class SimulatedEngine {
         } else if (line.equals(EngineService.VALIDATE.line())) {
             return Optional.of(daemonConfig().map(SimulatedChecks::validate).orElse(FAILURE));
         } else if (line.equals(EngineService.RESTART.line())) {
-            runningVersion = daemonConfig().isPresent() ? installedVersion : "";
+            start();
             return Optional.of(isRunning() ? SUCCESS : FAILURE);
         } else if (line.equals(EngineService.RELOAD.line())) {
             return Optional.of(isRunning() ? SUCCESS : FAILURE);
         } else if (line.equals(EngineService.REOPEN.line())) {
             activeSocketConfig = files.getOrDefault(TlsFiles.SOCKET, "");
-            runningVersion = daemonConfig().isPresent() ? installedVersion : "";
+            start();
             return Optional.of(isRunning() ? SUCCESS : FAILURE);
         } else if (TlsFiles.parseSocketDropIn(activeSocketConfig)
                 .filter(address ->
@@ -202,6 +212,15 @@ public final class SimulatedEngine {
         } else if (line.equals(SystemPatches.REBOOT.line())) {
             reboot();
             return Optional.of(SUCCESS);
+        } else if (line.equals(HOLD)) {
+            unheld = false;
+            return Optional.of(SUCCESS);
+        } else if (line.equals(AptPolicy.COMMAND.line())) {
+            return Optional.of(new CommandResult(0, SimulatedPackages.policy(origin, installedVersion), ""));
+        } else if (line.startsWith(DataRoot.COMMAND_PREFIX)) {
+            String root = line.substring(line.lastIndexOf(' ') + 1);
+            return Optional.of(
+                    new CommandResult(0, "=type ext4\n" + (usedRoots.contains(root) ? "=used root\n" : ""), ""));
         } else if (line.equals(EngineService.STOP.line())) {
             runningVersion = "";
             return Optional.of(SUCCESS);
@@ -212,6 +231,27 @@ public final class SimulatedEngine {
                         || line.equals(StartHooks.KEEP.line())
                 ? Optional.of(SUCCESS)
                 : Optional.empty();
+    }
+
+    /** Starts the installed version, unless {@code daemon.json} is invalid. From 29 on, a new data root gets containerd's store. */
+    private void start() {
+        runningVersion = daemonConfig().isPresent() ? installedVersion : "";
+        if (isRunning()
+                && usedRoots.add(dataRoot())
+                && Topic.CONTAINERD_STORE.covers(runningVersion)
+                && usesContainerdStore(/* byDefault= */ true)) {
+            rootsOfContainerd.add(dataRoot());
+        }
+    }
+
+    private boolean usesContainerdStore(boolean byDefault) {
+        ObjectNode daemon = daemonConfig().orElseGet(JsonValues::empty);
+        String driver = daemon.path("storage-driver").asString("");
+        return ImageStore.chosenIn(daemon).orElse(driver.isEmpty() ? byDefault : driver.equals("overlayfs"));
+    }
+
+    private String dataRoot() {
+        return daemonConfig().orElseGet(JsonValues::empty).path("data-root").asString(defaultDataRoot());
     }
 
     private Optional<ObjectNode> daemonConfig() {
@@ -226,6 +266,7 @@ public final class SimulatedEngine {
         StringBuilder output =
                 new StringBuilder("installed Docker version " + installedVersion + ", build simulated\n");
         backup.ifPresent(saved -> output.append("pending\n"));
+        output.append(unheld ? "unheld\n" : "");
         if (isRunning()) {
             ObjectNode daemon = daemonConfig().orElseGet(JsonValues::empty);
             ObjectNode version = JsonValues.empty()
@@ -235,16 +276,21 @@ public final class SimulatedEngine {
             ArrayNode components = version.putArray("Components");
             Stream.of("Engine", "runc", "docker-init")
                     .forEach(name -> components.addObject().put("Name", name));
-            components
-                    .addObject()
-                    .put("Name", "containerd")
-                    .put("Version", origin.equals(EngineSource.DOCKER.keyword()) ? "v2.2.0" : "1.7.24");
+            components.addObject().put("Name", "containerd").put("Version", containerdVersion());
+            boolean inContainerd = usesContainerdStore(
+                    rootsOfContainerd.contains(dataRoot()) && Topic.CONTAINERD_STORE.covers(runningVersion));
             ObjectNode info = JsonValues.empty()
-                    .put("driver", daemon.path("storage-driver").asString("overlay2"))
-                    .put("root", daemon.path("data-root").asString(defaultDataRoot()))
+                    .put("driver", daemon.path("storage-driver").asString(inContainerd ? "overlayfs" : "overlay2"))
+                    .put("root", dataRoot())
                     .put("containers", 0)
                     .put("swarm", swarmState.get());
-            info.putArray("status");
+            ArrayNode driverStatus = info.putArray("status");
+            if (inContainerd) {
+                driverStatus.addArray().add("driver-type").add("io.containerd.snapshotter.v1");
+                boolean hasOwnContainerd =
+                        files.containsKey(Rootless.MARKER_FILE) || origin.startsWith(BinaryArchive.VERSIONS_DIRECTORY);
+                output.append(hasOwnContainerd ? "" : "images " + ImageStore.CONTAINERD_ROOT + "\n");
+            }
             output.append("version ")
                     .append(version)
                     .append("\ninfo ")
@@ -252,6 +298,13 @@ public final class SimulatedEngine {
                     .append('\n');
         }
         return output.toString();
+    }
+
+    /** Docker's packages have the newest containerd. The distribution's have the one of their engine's time, as Ubuntu's do. */
+    private String containerdVersion() {
+        boolean isNewest =
+                origin.equals(EngineSource.DOCKER.keyword()) || !Topic.CONTAINERD_STORE.excludes(installedVersion);
+        return isNewest ? "2.2.0" : "1.7.24";
     }
 
     private String defaultDataRoot() {
@@ -281,7 +334,10 @@ public final class SimulatedEngine {
                 origin = installed.origin();
                 // A running engine keeps its version. A stopped one starts, unless daemon.json is
                 // invalid.
-                runningVersion = isRunning() ? runningVersion : daemonConfig().isPresent() ? installedVersion : "";
+                unheld = false;
+                if (!isRunning()) {
+                    start();
+                }
             });
             return response.output();
         });
@@ -316,7 +372,10 @@ public final class SimulatedEngine {
                 .put("binary", installedVersion)
                 .put("running", runningVersion)
                 .put("opened", activeSocketConfig)
-                .put("origin", origin);
+                .put("origin", origin)
+                .put("unheld", unheld);
+        usedRoots.forEach(document.putArray("roots")::add);
+        rootsOfContainerd.forEach(document.putArray("containerd_roots")::add);
         images.forEach(document.putObject("images")::put);
         backup.ifPresent(saved -> saved.forEach(document.putObject("kept")::put));
         return document;
@@ -329,6 +388,13 @@ public final class SimulatedEngine {
         activeSocketConfig = document.path("opened").asString("");
         origin =
                 document.path("origin").asString(installedVersion.isEmpty() ? "" : EngineSource.DISTRIBUTION.keyword());
+        unheld = document.path("unheld").asBoolean(false);
+        document.path("roots").forEach(root -> usedRoots.add(root.asString("")));
+        document.path("containerd_roots").forEach(root -> rootsOfContainerd.add(root.asString("")));
+        if (!document.has("roots") && !installedVersion.isEmpty()) {
+            // Up to 0.6.0, every simulated engine had the classic store.
+            usedRoots.add(dataRoot());
+        }
         images.putAll(readStringMap(document, "images"));
         backup = document.has("kept") ? Optional.of(readStringMap(document, "kept")) : Optional.empty();
     }
@@ -341,159 +407,5 @@ public final class SimulatedEngine {
                 .forEach(property ->
                         result.put(property.getKey(), property.getValue().asString("")));
         return result;
-    }
-
-    /**
-     * Simulates the docker group of a host. Every user name is treated as an existing user.
-     *
-     * @param files the host's files, by path; the group is stored in {@code /etc/group}
-     */
-    private record SimulatedGroup(SortedMap<String, String> files) {
-
-        private static final String GROUP_FILE = "/etc/group";
-        private static final String GROUP_PREFIX = "docker:x:999:";
-        private static final Pattern MEMBERSHIP_COMMAND = Pattern.compile("gpasswd -([ad]) (\\S+) docker");
-        private static final String USER_LOOKUP_PREFIX = "getent passwd ";
-
-        /** Executes a {@link DockerGroup} command, or returns empty for any other command. */
-        Optional<CommandResult> respond(Command command) {
-            String line = command.line();
-            String group = files.getOrDefault(GROUP_FILE, GROUP_PREFIX);
-            if (line.equals(DockerGroup.READ_MEMBERS.line())) {
-                return success(group + "\n");
-            } else if (line.startsWith(USER_LOOKUP_PREFIX)) {
-                return success(line.substring(USER_LOOKUP_PREFIX.length()) + ":x:1000:1000::/home:/bin/sh\n");
-            }
-            Matcher change = MEMBERSHIP_COMMAND.matcher(line);
-            if (!change.matches()) {
-                return Optional.empty();
-            }
-            TreeSet<String> members = new TreeSet<>();
-            for (String member : group.substring(GROUP_PREFIX.length()).split(",", -1)) {
-                if (!member.isEmpty() && !member.equals(change.group(2))) {
-                    members.add(member);
-                }
-            }
-            if (change.group(1).equals("a")) {
-                members.add(change.group(2));
-            }
-            files.put(GROUP_FILE, GROUP_PREFIX + String.join(",", members));
-            return success("");
-        }
-
-        private static Optional<CommandResult> success(String text) {
-            return Optional.of(new CommandResult(0, text, ""));
-        }
-    }
-
-    /**
-     * Simulates switching an engine between root and a rootless user. Every user exists and meets the prerequisites.
-     *
-     * @param files the host's files, by path; a marker file names the rootless user
-     * @param stopEngine stops the engine
-     */
-    private record SimulatedRootless(SortedMap<String, String> files, Runnable stopEngine) {
-
-        private static final Optional<CommandResult> SUCCESS = Optional.of(new CommandResult(0, "", ""));
-
-        /** Maps a rootless service command to its equivalent for a root engine. Returns any other command unchanged. */
-        static Command asRoot(Command command) {
-            ServiceControl rootless = RootlessService.CONTROL;
-            int index = List.of(rootless.restart(), rootless.reload(), rootless.stop(), rootless.journal())
-                    .indexOf(command);
-            return index < 0
-                    ? command
-                    : List.of(EngineService.RESTART, EngineService.RELOAD, EngineService.STOP, EngineService.JOURNAL)
-                            .get(index);
-        }
-
-        /** Executes one of the remaining {@link RootlessService} commands, or returns empty for any other command. */
-        Optional<CommandResult> respond(Command command) {
-            String line = command.line();
-            // Reject unrelated commands early, because building the commands to compare with is slow.
-            if (!line.contains("runuser") && !line.contains(Rootless.MARKER_FILE) && !line.startsWith("stat ")) {
-                return Optional.empty();
-            }
-            if (command.equals(RootlessService.DISABLE)) {
-                if (files.remove(Rootless.MARKER_FILE) != null) {
-                    stopEngine.run();
-                }
-                return SUCCESS;
-            }
-            String lastArgument = line.substring(line.lastIndexOf(' ') + 1);
-            if (command.equals(RootlessService.enableCommand(lastArgument))) {
-                files.put(Rootless.MARKER_FILE, lastArgument + "\n");
-                stopEngine.run();
-                return SUCCESS;
-            }
-            List<Command> noOps = List.of(
-                    RootlessService.FIND_MISSING_PROGRAMS,
-                    RootlessService.prerequisitesCommand(lastArgument),
-                    RootlessService.createDataRootCommand(lastArgument),
-                    ChangeEngineUser.ownerCommand(lastArgument));
-            return noOps.contains(command) ? SUCCESS : Optional.empty();
-        }
-    }
-
-    /**
-     * Simulates the responses to the commands that validate engine settings. The simulated host has a standard setup: no
-     * dockerd flags, no masked units and a regular daemon.json.
-     */
-    private static final class SimulatedChecks {
-
-        private static final CommandResult SUCCESS = new CommandResult(0, "", "");
-        private static final Pattern SIZE_OPTION = Pattern.compile("--log-opt=max-size=([^\\s']*)");
-
-        private SimulatedChecks() {}
-
-        /**
-         * Returns the response to a validation command, or empty for any other command.
-         *
-         * @param daemon supplies the settings of the running engine, or empty if it is not running
-         */
-        static Optional<CommandResult> respond(Command command, Supplier<Optional<ObjectNode>> daemon) {
-            String line = command.line();
-            if (line.equals(HostSetup.COMMAND.line())
-                    || line.startsWith(EngineContents.COMMAND.line())
-                    || line.contains("apt install --download-only")
-                    || line.contains("--print-uris")) {
-                return Optional.of(SUCCESS);
-            } else if (line.equals(DaemonValidation.COMMAND.line())) {
-                String candidate = new String(command.input().orElseThrow(), StandardCharsets.UTF_8)
-                        .lines()
-                        .findFirst()
-                        .orElseThrow();
-                return Optional.of(validate(JsonValues.parseObject(candidate).orElseThrow()));
-            } else if (line.startsWith(ContainerCheck.COMMAND.line())) {
-                return Optional.of(daemon.get()
-                        .map(running -> startContainer(line, running))
-                        .orElse(failure("Cannot connect to the Docker daemon")));
-            }
-            return Optional.empty();
-        }
-
-        static CommandResult validate(ObjectNode daemon) {
-            List<String> unknown = daemon.propertyNames().stream()
-                    .filter(key -> !DaemonKeys.KNOWN.contains(key))
-                    .toList();
-            return unknown.isEmpty()
-                    ? SUCCESS
-                    : failure("the following directives don't match any configuration option: "
-                            + String.join(", ", unknown));
-        }
-
-        private static CommandResult startContainer(String line, ObjectNode daemon) {
-            Matcher option = SIZE_OPTION.matcher(line);
-            String size = option.find()
-                    ? option.group(1)
-                    : daemon.path("log-opts").path("max-size").asString("1");
-            return size.matches("(?i)\\d+(\\.\\d+)? ?[kmgtp]?i?b?")
-                    ? SUCCESS
-                    : failure("failed to initialize logging driver: invalid size: '" + size + "'");
-        }
-
-        private static CommandResult failure(String message) {
-            return new CommandResult(1, message + "\n", "");
-        }
     }
 }

@@ -126,6 +126,16 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
         return new PackageResponse(new CommandResult(condition ? 0 : 1, "", ""), Optional.empty());
     }
 
+    /** Returns what {@code apt-cache policy} prints of the distribution's engine. containerd and runc never have updates. */
+    static String policy(String origin, String installed) {
+        boolean isInstalled = origin.equals(EngineSource.DISTRIBUTION.keyword()) && !installed.isEmpty();
+        String header = "docker.io:\n  Installed: %s\n  Candidate: %s\n  Version table:\n"
+                .formatted(isInstalled ? installed : "(none)", AVAILABLE_VERSIONS.getFirst());
+        return AVAILABLE_VERSIONS.stream()
+                .map(version -> "     " + version + " 500\n        500 http://simulated main/amd64 Packages\n")
+                .collect(Collectors.joining("", header, ""));
+    }
+
     private static String versionListing(String name, String epoch) {
         return AVAILABLE_VERSIONS.stream()
                 .map(version -> " " + name + " | " + epoch + version + " | http://simulated main/amd64 Packages\n")

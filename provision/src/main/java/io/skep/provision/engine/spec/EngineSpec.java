@@ -43,6 +43,7 @@ public record EngineSpec(
         MaybeKnown<String> patchLevel,
         @Default("needed") MaybeKnown<Reboot> reboot,
         MaybeKnown<String> storageDriver,
+        PartlyKnown<List<String>> storageOpts,
         MaybeKnown<String> dataRoot,
         MaybeKnown<String> logDriver,
         PartlyKnown<Entries> environment,
@@ -65,11 +66,8 @@ public record EngineSpec(
 
     public static final String PROFILE = "profile";
     public static final String RUNNING = "running";
-    /**
-     * The attribute that is observed on an engine that is not in the state yet, if the running version differs from the
-     * installed one. It makes the plan show the pending restart.
-     */
-    public static final String RESTART_DUE = "restart_due";
+    /** The attribute that is observed as false if the spec has a version, and the engine's package is not held at it. */
+    public static final String HELD = "held";
 
     /**
      * The attribute that is observed if an interrupted change can be finished only by a restart. It
@@ -112,7 +110,7 @@ public record EngineSpec(
             USERS,
             ROOTLESS,
             RUNNING,
-            RESTART_DUE,
+            HELD,
             INTERRUPTED_CHANGE,
             CHANGED_ARCHIVES,
             RESTARTS_FOR,

@@ -67,6 +67,26 @@ public final class EngineVersion {
                 && Arrays.compare(numbers, newestOf(last)) <= 0;
     }
 
+    /** Returns whether two versions, or versions of packages, have the same first number. */
+    public static boolean haveSameMajor(String one, String other) {
+        return majorOf(one) == majorOf(other);
+    }
+
+    /** Returns whether a version has higher numbers than another. The revisions of packages do not count. */
+    public static boolean isNewer(String version, String than) {
+        return Arrays.compare(parseNumbers(withoutEpoch(version)), parseNumbers(withoutEpoch(than))) > 0;
+    }
+
+    /** Returns the numbers of a version or of a package's version: {@code 29.1.3} for {@code 5:29.1.3-0ubuntu3}. */
+    public static String numbersOf(String version) {
+        Matcher numbers = NUMBERS.matcher(withoutEpoch(version));
+        return numbers.lookingAt() ? numbers.group() : "";
+    }
+
+    private static int majorOf(String version) {
+        return newestOf(withoutEpoch(version))[0];
+    }
+
     private static boolean isOpenRange(String constraint) {
         return OPEN_RANGE.matcher(constraint).matches();
     }

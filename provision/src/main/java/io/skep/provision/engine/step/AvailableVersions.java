@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.provision.engine.cache.PackageDelivery;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +35,8 @@ public record AvailableVersions(
             Optional<String> constraint,
             boolean forceUpdate)
             throws RemoteException, InterruptedException {
-        CommandResult prepareResult = InstallEngine.runDetached(
-                host, forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
+        CommandResult prepareResult =
+                host.runDetached(forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
         return new AvailableVersions(
                 installer,
                 constraint,
@@ -75,7 +76,7 @@ public record AvailableVersions(
         if (!(installer instanceof EngineInstaller.Downloadable downloadable)) {
             return Optional.empty();
         }
-        CommandResult output = InstallEngine.runDetached(host, id, downloadable.download(matchingVersion(), listing));
+        CommandResult output = host.runDetached(id, downloadable.download(matchingVersion(), listing));
         String log = output.stdout();
         boolean unmet = log.contains("Depends:") && !log.contains("Conflicts:") && !log.contains("Breaks:"); // apt
         boolean unavailable = Stream.of(
@@ -89,7 +90,7 @@ public record AvailableVersions(
                         "No space left")
                 .anyMatch(log::contains);
         return !output.isSuccess() && (unmet || unavailable)
-                ? Optional.of(InstallEngine.summarizeErrors(log))
+                ? Optional.of(PackageScript.summarizeErrors(log))
                 : Optional.empty();
     }
 
@@ -97,11 +98,11 @@ public record AvailableVersions(
     public void checkAvailable(String host) {
         if (!prepareResult.isSuccess() && installer instanceof EngineInstaller.FromFile) {
             throw new UserError(host + ": Docker Engine could not be installed: "
-                    + InstallEngine.summarizeErrors(prepareResult.stdout()));
+                    + PackageScript.summarizeErrors(prepareResult.stdout()));
         }
         String indexError = prepareResult.isSuccess()
                 ? ""
-                : ". Updating the package index failed: " + InstallEngine.summarizeErrors(prepareResult.stdout());
+                : ". Updating the package index failed: " + PackageScript.summarizeErrors(prepareResult.stdout());
         if (versions().isEmpty()) {
             throw new UserError(host + ": Docker Engine is not available from " + installer.source() + indexError);
         }

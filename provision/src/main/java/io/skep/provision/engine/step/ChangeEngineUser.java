@@ -17,6 +17,7 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.RootlessService;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -62,7 +63,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
             installRootlessTools(host, status, desired);
         }
         if (userChanges && user.isPresent() && status.installed()) {
-            failIfBlocked(host, user, readLines(host, RootlessService.FIND_MISSING_PROGRAMS));
+            checkLauncher(host, desired);
         }
         if (userChanges) {
             Rootless.disable(host);
@@ -71,6 +72,24 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
             }
         }
         return Entries.NONE;
+    }
+
+    /** Fails if the installed engine lacks a program of rootless mode. Ubuntu's package has no launcher. */
+    static void checkLauncher(EngineHost host, EngineSpec desired) throws RemoteException, InterruptedException {
+        List<String> missing = readLines(host, RootlessService.FIND_MISSING_PROGRAMS);
+        if (missing.isEmpty()) {
+            return;
+        }
+        boolean dockerHasThem = !desired.comesFrom(EngineSource.DOCKER)
+                && EngineSources.find(host.facts(), desired, EngineSource.DOCKER)
+                        .isPresent();
+        throw new UserError(
+                host.name() + ": Docker Engine cannot run as "
+                        + desired.rootlessUser().known().orElse(ROOT) + ": " + String.join("; ", missing) + ".",
+                NextStep.manual(
+                        dockerHasThem
+                                ? "Set source = \"docker\" in the engine block. Docker's packages have all of rootless mode."
+                                : "Install what is missing on the host."));
     }
 
     private static List<String> findObstacles(EngineHost host, EngineStatus status, EngineSpec desired)
@@ -163,13 +182,12 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
                 instanceof EngineInstaller.WithRootlessExtras installer)) {
             return;
         }
-        CommandResult indexUpdate =
-                InstallEngine.runDetached(host, "lists", installer.prepare(facts, /* forceUpdate= */ true));
-        CommandResult result = InstallEngine.runDetached(host, "rootless", installer.installRootlessExtras());
+        CommandResult indexUpdate = host.runDetached("lists", installer.prepare(facts, /* forceUpdate= */ true));
+        CommandResult result = host.runDetached("rootless", installer.installRootlessExtras());
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": the packages for rootless mode could not be installed: "
-                            + InstallEngine.summarizeErrors(
+                            + PackageScript.summarizeErrors(
                                     (indexUpdate.isSuccess() ? "" : indexUpdate.stdout()) + result.stdout()),
                     /* retryable= */ false);
         }

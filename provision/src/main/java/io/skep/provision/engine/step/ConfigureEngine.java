@@ -10,6 +10,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineDowntime;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
@@ -22,6 +23,7 @@ import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.daemon.SwarmStateFiles;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.store.ImageStore;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.facts.TopologyFacts;
 import io.skep.provision.problem.Problem;
@@ -155,7 +157,14 @@ public record ConfigureEngine(
                 resolved,
                 removedSettings);
         OriginalSettings.record(host, snapshot.reader(), before.daemonJson(), resolved);
-        return after;
+        if (!DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson()).contains("data-root")) {
+            return after;
+        }
+        return after.withDaemonJson(ImageStore.chooseForEmptyRoot(
+                host,
+                EngineSpec.of(resolved),
+                after.daemonJson(),
+                snapshot.setup().flags(after)));
     }
 
     /** New files that wait for a restart, while the host has a backup of the previous ones. */

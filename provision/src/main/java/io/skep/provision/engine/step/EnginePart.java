@@ -42,6 +42,9 @@ public enum EnginePart {
     /** The members of the {@code docker} group. */
     @JsonProperty("users")
     USERS,
+    /** The hold on the engine's packages. */
+    @JsonProperty("hold")
+    HOLD,
     /** Changes only the state, not the host. */
     @JsonProperty("state_only")
     STATE_ONLY;
@@ -56,7 +59,7 @@ public enum EnginePart {
             return BINARIES;
         }
         return switch (attribute) {
-            case EngineSpec.RESTART_DUE -> BINARIES;
+            case EngineSpec.HELD -> HOLD;
             case EngineSpec.PATCH_LEVEL -> SYSTEM;
             case EngineSpec.RESTARTS_FOR -> HOST_SETTINGS;
             case EngineSpec.ON_DESTROY, EngineSpec.REBOOT -> STATE_ONLY;
@@ -72,7 +75,7 @@ public enum EnginePart {
         return switch (of(attribute)) {
             case BINARIES, SYSTEM, HOST_SETTINGS -> true;
             case SETTINGS -> !DaemonSettings.isReloadable(Set.of(daemonJsonKey(difference)));
-            case IMAGES, USERS, STATE_ONLY -> false;
+            case IMAGES, USERS, HOLD, STATE_ONLY -> false;
         };
     }
 
@@ -162,7 +165,7 @@ public enum EnginePart {
                                 Hardening.daemonSettings(spec).entries().keySet())
                         || spec.entries().containsKey(EngineSpec.TLS);
             case SYSTEM, HOST_SETTINGS -> true;
-            case IMAGES, USERS, STATE_ONLY -> false;
+            case IMAGES, USERS, HOLD, STATE_ONLY -> false;
         };
     }
 

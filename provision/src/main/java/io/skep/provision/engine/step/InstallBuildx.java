@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
@@ -63,12 +64,12 @@ public record InstallBuildx(Address address, Address host) implements Step.Harml
         for (EngineInstaller installer : EngineSources.candidates(builder.facts(), EngineSpec.NONE)) {
             if (installer instanceof EngineInstaller.WithBuildx source
                     && builder.connection().query(installer.checkOrigin()).isSuccess()) {
-                CommandResult result = InstallEngine.runDetached(builder, "buildx", source.installBuildx());
+                CommandResult result = builder.runDetached("buildx", source.installBuildx());
                 if (builder.connection().query(HAS_BUILDKIT).isSuccess()) {
                     return Entries.NONE;
                 }
                 reason = "buildx cannot be installed from " + installer.source() + ": "
-                        + InstallEngine.summarizeErrors(result.stdout());
+                        + PackageScript.summarizeErrors(result.stdout());
                 break;
             }
         }

@@ -26,16 +26,20 @@ import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.installer.script.InstallScript;
+import io.skep.provision.engine.runtime.RuntimeUpgrade;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.store.ImageStore;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Installs the desired engine version on a host and ensures that it runs. On a first installation the settings are
@@ -109,8 +113,15 @@ public record InstallEngine(
         } else {
             StartHooks.keep(host);
         }
+        if (firstInstall && desired.isRootless()) {
+            ChangeEngineUser.checkLauncher(host, desired);
+        }
+
         boolean canRollBack = canRollBack(desired, after);
-        boolean changesWorkingEngine = before.isOperational() && (installsPackages || before.needsRestart());
+        // A package that is ahead of its engine waits for a restart that the plan shows.
+        boolean changesWorkingEngine =
+                before.isOperational() && (installsPackages || (before.needsRestart() && downtime.isDeclared()));
+        boolean hasNewContainerd = changesWorkingEngine && upgradeRuntime(host, downtime, desired, before, after);
         // An existing engine that was down may need the next step's settings before it can start. So it is verified
         // here only if a rollback is possible.
         if (firstInstall || canRollBack || changesWorkingEngine) {
@@ -120,7 +131,7 @@ public record InstallEngine(
             boolean swarmMember = PreviousEngine.isInSwarm(before) || (!installsPackages && nodeStepsFollow);
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                after = verifyRunning(host, downtime, after, desired, firstInstall);
+                after = verifyRunning(host, downtime, after, desired, firstInstall, hasNewContainerd);
                 previousEngine.checkMembership(after);
             } catch (UserError e) {
                 if (!canRollBack) {
@@ -134,6 +145,18 @@ public record InstallEngine(
             }
         }
         return EngineOutputs.clearRollbackReason(host.outputs(desired, after), context.outputs(address));
+    }
+
+    /** Upgrades containerd and runc with the engine, and returns whether the engine has to restart for that. */
+    private static boolean upgradeRuntime(
+            EngineHost host, EngineDowntime downtime, EngineSpec desired, EngineStatus before, EngineStatus after)
+            throws RemoteException, InterruptedException {
+        RuntimeUpgrade.followEngine(host, downtime, desired, before.version(), after);
+        boolean hasNewContainerd = downtime.isPostponed();
+        if (hasNewContainerd) {
+            downtime.restartContainerd();
+        }
+        return hasNewContainerd;
     }
 
     /**
@@ -221,9 +244,8 @@ public record InstallEngine(
         EngineFiles files = host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate);
         HostLinks links = snapshot.links();
         BridgeRanges ranges = BridgeRanges.of(links, host.context());
-        host.write(
-                files.withDaemonJson(InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context()::progress)),
-                current);
+        ObjectNode settings = InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context()::progress);
+        host.write(files.withDaemonJson(ImageStore.chooseForEmptyRoot(host, desired, settings, flags)), current);
         if (links.hasBridgedLink()) {
             // The first start may already make the firewall see bridged traffic.
             StartHooks.keep(host);
@@ -340,7 +362,7 @@ public record InstallEngine(
 
     /**
      * Installs the packages, first with the host's present package index and, if that fails, with an updated index.
-     * Strings such as "share" (for the package cache that hosts share) are IDs for {@link #runDetached}. The second
+     * Strings such as "share" (for the package cache that hosts share) are IDs for {@link EngineHost#runDetached}. The second
      * attempt has its own IDs, such as "share-anew", because a repeated ID would return the first attempt's result.
      */
     private static void install(
@@ -360,7 +382,7 @@ public record InstallEngine(
                 versionChange.check(cached.versionToInstall());
                 cached.deliverFromCache(host, /* id= */ "share");
                 downtime.begin();
-                if (runDetached(host, "install", adapt.apply(cached.installCommand()))
+                if (host.runDetached("install", adapt.apply(cached.installCommand()))
                         .isSuccess()) {
                     return;
                 }
@@ -372,10 +394,12 @@ public record InstallEngine(
         versionChange.check(updated.versionToInstall());
         updated.deliverFromCache(host, /* id= */ "share-anew");
         downtime.begin();
-        CommandResult result = runDetached(host, "install-anew", adapt.apply(updated.installCommand()));
+        CommandResult result = host.runDetached("install-anew", adapt.apply(updated.installCommand()));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(result.stdout()), false);
+                    host.name() + ": Docker Engine could not be installed: "
+                            + PackageScript.summarizeErrors(result.stdout()),
+                    false);
         }
     }
 
@@ -389,13 +413,21 @@ public record InstallEngine(
 
     /** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
     private static EngineStatus verifyRunning(
-            EngineHost host, EngineDowntime downtime, EngineStatus status, EngineSpec desired, boolean firstInstall)
+            EngineHost host,
+            EngineDowntime downtime,
+            EngineStatus status,
+            EngineSpec desired,
+            boolean firstInstall,
+            boolean hasNewContainerd)
             throws RemoteException, InterruptedException {
         // Only a first installation has written the desired settings. An existing engine gets them in a later step.
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
-        boolean restarts = !status.isOperational() || status.needsRestart();
+        boolean restarts = !status.isOperational() || status.needsRestart() || hasNewContainerd;
         Optional<String> problem =
                 restarts ? downtime.restart(expected, /* reopenSockets= */ false) : host.checkHealth(status, expected);
+        if (hasNewContainerd) {
+            downtime.forgetPostponed();
+        }
         EngineStatus verified = status;
         if (restarts && problem.isEmpty()) {
             // A restarted manager reports its status only once it has found its leader. To use that time, run the test
@@ -417,6 +449,7 @@ public record InstallEngine(
         checkVersion(host, verified, desired);
         if (firstInstall) {
             StartHooks.keepAndFinishChange(host);
+            ImageStore.warnIfNotAsAsked(host, desired, verified);
         }
         return verified;
     }
@@ -429,33 +462,5 @@ public record InstallEngine(
             throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running
                     + " is still running");
         }
-    }
-
-    /** Runs a command that outlives the connection. Within one step, each {@code idSuffix} runs only once. */
-    static CommandResult runDetached(EngineHost host, String idSuffix, Command command)
-            throws RemoteException, InterruptedException {
-        String id = host.context().stepId() + "-" + idSuffix;
-        return host.connection().runDetached(id, command, line -> {
-            if (line.matches(
-                    "(Removing|Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
-                host.context().progress(line);
-            }
-        });
-    }
-
-    static String summarizeErrors(String output) {
-        List<String> lines = output.lines().distinct().toList();
-        // apt's final errors give the cause, unless it is a dependency. Its earlier lines only name what failed.
-        for (String pattern : List.of(".*\\sDepends: .* but .*", "E:.*", "dpkg: error.*", "Err:.*")) {
-            List<String> errors = lines.stream()
-                    .filter(line -> line.matches(pattern))
-                    .map(String::strip)
-                    .limit(3)
-                    .toList();
-            if (!errors.isEmpty()) {
-                return String.join("; ", errors);
-            }
-        }
-        return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
     }
 }

@@ -48,12 +48,12 @@ final class KernelModules {
             return;
         }
         Command command = PackageScript.of(PackageScript.waitForCloudInit(facts) + SCRIPT);
-        CommandResult result = InstallEngine.runDetached(host, "modules", command);
+        CommandResult result = host.runDetached("modules", command);
         if (!result.isSuccess()) {
             throw new UserError(
                     host.name() + ": Docker Engine needs the kernel module xt_addrtype, and"
                             + " kernel-modules-extra-" + facts.kernel() + " could not be installed: "
-                            + InstallEngine.summarizeErrors(result.stdout()),
+                            + PackageScript.summarizeErrors(result.stdout()),
                     new NextStep.RunOnHost(host.name(), "sudo dnf install kernel kernel-modules-extra"),
                     NextStep.manual("Reboot " + host.name() + "."));
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -16,14 +17,17 @@ import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.StartHooks;
+import io.skep.provision.engine.installer.PackageScript;
+import io.skep.provision.engine.runtime.RuntimeUpgrade;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.warning.EngineWarnings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Upgrades a host's packages other than the engine, reboots the host if required, and waits for its engine. The patch
+ * Upgrades a host's packages other than the engine, including containerd and runc, reboots the host if required, and waits for its engine. The patch
  * level is written to the host last, so an interrupted upgrade is repeated and a completed one is not.
  *
  * @param newEngine whether the engine is not in the state yet. The plan then neither drains the node nor upgrades
@@ -90,10 +94,25 @@ public record PatchSystem(
             downtime.begin();
             host.connection().expectReboot();
             EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
+        } else if (downtime.isPostponed()) {
+            restartEngine(host, downtime);
         }
         CheckContainerStart.verify(host, "the system packages were upgraded");
         recordLevel(host, desired);
         return host.outputs(desired);
+    }
+
+    private static void restartEngine(EngineHost host, EngineDowntime downtime)
+            throws RemoteException, InterruptedException {
+        host.context().progress("restarting the engine");
+        Optional<String> problem = downtime.restart(EngineSpec.NONE, /* reopenSockets= */ false);
+        if (problem.isPresent()) {
+            throw new UserError(
+                    host.name() + ": Docker Engine does not work after the system packages were upgraded: "
+                            + problem.get(),
+                    NextStep.manual("Fix " + host.name() + "."));
+        }
+        downtime.forgetPostponed();
     }
 
     /** Upgrades the packages, and returns whether the host is to be rebooted. */
@@ -102,6 +121,11 @@ public record PatchSystem(
         StartHooks.keep(host);
         downtime.begin();
         upgrade(host);
+        RuntimeUpgrade.patch(host, downtime);
+        if (downtime.isPostponed()) {
+            // Otherwise the old containerd would count as a reason to reboot.
+            downtime.restartContainerd();
+        }
         if (desired.reboot().get() == EngineSpec.Reboot.ALWAYS) {
             return true;
         }
@@ -130,12 +154,12 @@ public record PatchSystem(
         Command upgrade = SystemPatches.upgradeCommand(facts)
                 .orElseThrow(() -> new UserError(host.name() + ": the packages of " + facts.displayName()
                         + " cannot be upgraded separately from the engine. Remove patch_level from the engine block"));
-        CommandResult result = InstallEngine.runDetached(host, "patch", upgrade);
+        CommandResult result = host.runDetached("patch", upgrade);
         HostFacts.invalidate(host.connection());
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": failed to upgrade the system packages: "
-                            + InstallEngine.summarizeErrors(result.stdout()),
+                            + PackageScript.summarizeErrors(result.stdout()),
                     /* retryable= */ false);
         }
     }

@@ -2,9 +2,11 @@ package io.skep.provision.engine.step;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -13,8 +15,10 @@ import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.warning.EngineWarnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,7 @@ import java.util.Set;
  * @param version the previous version; empty if no engine was working
  * @param wasInSwarm whether the previous engine was in a swarm
  */
-record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
+public record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
 
     private static final Duration REJOIN_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
@@ -79,9 +83,9 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         host.context().progress("rolling back to Docker Engine " + version);
         String errorPrefix = failure.getMessage() + ". The rollback to " + version + " failed: ";
         downtime.begin();
-        CommandResult result = InstallEngine.runDetached(host, "install-former", installCommand(spec, errorPrefix));
+        CommandResult result = host.runDetached("install-former", installCommand(spec, errorPrefix));
         if (!result.isSuccess()) {
-            throw new UserError(errorPrefix + InstallEngine.summarizeErrors(result.stdout()));
+            throw new UserError(errorPrefix + PackageScript.summarizeErrors(result.stdout()));
         }
         Optional<String> restartFailure = downtime.restartAndVerify(EngineSpec.NONE);
         if (restartFailure.isPresent()) {
@@ -94,23 +98,53 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         return host.outputs().with(EngineOutputs.ROLLBACK_REASON, Values.text(reason));
     }
 
+    /** Returns whether one of the host's sources still has this version, as its package indexes are now. */
+    public boolean isAvailable(Entries spec) throws RemoteException, InterruptedException {
+        return findOffer(spec).isPresent();
+    }
+
+    /** Returns the warning that an engine cannot be rolled back to a version. */
+    public static Diagnostic unavailable(Address engine, String version) {
+        return EngineWarnings.ROLLBACK_UNAVAILABLE
+                .about(
+                        engine,
+                        "The package source of " + engine.label() + " no longer offers Docker Engine " + version
+                                + ". If the upgrade fails, the node stays drained with the new version.")
+                .withHint(
+                        "Try the new version on a canary first, or use source = \"docker\", which keeps old versions.");
+    }
+
+    private record Offer(EngineInstaller installer, String exactVersion, String listing) {}
+
     private Command installCommand(Entries spec, String errorPrefix) throws RemoteException, InterruptedException {
-        EngineSpec previousSpec = EngineSpec.of(spec.with(EngineSpec.VERSION, Values.text(version)));
-        List<EngineInstaller> installers = EngineSources.candidates(host.facts(), previousSpec);
-        for (EngineInstaller installer : installers) {
-            String availableVersions =
-                    host.connection().query(installer.listVersions()).stdout();
+        Optional<Offer> offer = findOffer(spec);
+        if (offer.isEmpty()) {
+            throw new UserError(errorPrefix + "that version is no longer available from "
+                    + installers(spec).getFirst().source());
+        }
+        return offer.get()
+                .installer()
+                .install(Optional.of(offer.get().exactVersion()), offer.get().listing());
+    }
+
+    private Optional<Offer> findOffer(Entries spec) throws RemoteException, InterruptedException {
+        for (EngineInstaller installer : installers(spec)) {
+            String listing = host.connection().query(installer.listVersions()).stdout();
             List<String> versions = installer instanceof EngineInstaller.FromFile file
-                    ? file.rollbackVersions(availableVersions)
-                    : installer.parseVersions(availableVersions);
+                    ? file.rollbackVersions(listing)
+                    : installer.parseVersions(listing);
             Optional<String> exactVersion = versions.stream()
                     .filter(offered -> installer.satisfies(version, offered))
                     .findFirst();
             if (exactVersion.isPresent()) {
-                return installer.install(exactVersion, availableVersions);
+                return Optional.of(new Offer(installer, exactVersion.get(), listing));
             }
         }
-        throw new UserError(errorPrefix + "that version is no longer available from "
-                + installers.getFirst().source());
+        return Optional.empty();
+    }
+
+    private List<EngineInstaller> installers(Entries spec) throws RemoteException, InterruptedException {
+        return EngineSources.candidates(
+                host.facts(), EngineSpec.of(spec.with(EngineSpec.VERSION, Values.text(version))));
     }
 }

@@ -21,7 +21,7 @@ enum RebootNeed {
         RebootNeed need = switch (part) {
             case SYSTEM -> ofPatches(engine, context);
             case HOST_SETTINGS -> ofHostSettings(engine, context);
-            case BINARIES, SETTINGS, IMAGES, USERS, STATE_ONLY -> NONE;
+            case BINARIES, SETTINGS, IMAGES, USERS, HOLD, STATE_ONLY -> NONE;
         };
         // The steps of a new engine leave a host alone that is patched already, or that is in a swarm.
         return need == CERTAIN && !(context.change(engine) instanceof Change.Update) ? POSSIBLE : need;

@@ -11,7 +11,7 @@ import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.StartHooks;
-import io.skep.provision.engine.daemon.TlsFiles;
+import io.skep.provision.engine.runtime.RuntimeUpgrade;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,6 +39,7 @@ final class SharedRestart {
 
     private boolean upgraded;
     private boolean patched;
+    private boolean hasNewContainerd;
     private RestartForSettings.Request request = RestartForSettings.Request.NONE;
     private Optional<ConfigureEngine.Written> written = Optional.empty();
 
@@ -64,7 +65,8 @@ final class SharedRestart {
             request = step.hostSettings().get().request(host, host.connection(), before);
         }
         boolean reboots = patchesNeedReboot || request == RestartForSettings.Request.REBOOT;
-        if (!upgraded && !reboots && request == RestartForSettings.Request.NONE) {
+        hasNewContainerd = patched && downtime.isPostponed();
+        if (!upgraded && !hasNewContainerd && !reboots && request == RestartForSettings.Request.NONE) {
             return finishWithoutSharing();
         }
 
@@ -95,6 +97,9 @@ final class SharedRestart {
             StartHooks.keep(host);
             // An interrupted run may have installed the packages.
             upgraded = before.needsRestart() || EngineDowntime.isRestartDue(snapshot.reader(), before);
+        }
+        if (upgraded) {
+            RuntimeUpgrade.followEngine(host, downtime, desired, before.version(), host.readStatus());
         }
     }
 
@@ -160,8 +165,8 @@ final class SharedRestart {
     }
 
     private void forgetDueRestart() throws RemoteException, InterruptedException {
-        if (upgraded) {
-            EngineFiles.requireSuccess(host.connection().run(TlsFiles.removeCommand(EngineDowntime.RESTART_MARKER)));
+        if (upgraded || hasNewContainerd) {
+            downtime.forgetPostponed();
         }
     }
 

@@ -19,6 +19,7 @@ import io.skep.provision.engine.daemon.OriginalSettings;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         EngineFiles.requireSuccess(host.connection().run(StartHooks.REMOVE_AND_DELETE_BACKUP));
         DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
-            Optional<EngineInstaller> installer = EngineSources.find(host.facts(), EngineSpec.of(spec));
+            Optional<EngineInstaller> installer = findHolder(host, EngineSpec.of(spec));
             if (installer.isPresent()) {
                 EngineFiles.requireSuccess(host.connection().run(installer.get().releaseHold()));
             }
@@ -110,6 +111,16 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
             }
         }
         return Entries.NONE;
+    }
+
+    /** Returns the installer whose packages skep has held. With a {@code version} alone, those may be another source's. */
+    private static Optional<EngineInstaller> findHolder(EngineHost host, EngineSpec engine)
+            throws RemoteException, InterruptedException {
+        EngineSource source = engine.version().isSet() && !engine.source().isSet()
+                ? EngineSources.detectOrigin(host.connection(), host.facts(), engine)
+                        .orElse(engine.sourceOrDefault())
+                : engine.sourceOrDefault();
+        return EngineSources.find(host.facts(), engine, source);
     }
 
     /** Makes the engine use the new files, and returns the problem if it does not. */

@@ -11,6 +11,7 @@ import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -51,12 +52,12 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
         host.connection().run(host.service().stop());
         String remains = describeRemains(host, status, Rootless.readUser(host.connection()));
         Rootless.disable(host);
-        CommandResult result = InstallEngine.runDetached(host, "uninstall", installer.uninstall());
+        CommandResult result = host.runDetached("uninstall", installer.uninstall());
         HostFacts.invalidate(host.connection());
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": Docker Engine could not be uninstalled: "
-                            + InstallEngine.summarizeErrors(result.stdout()),
+                            + PackageScript.summarizeErrors(result.stdout()),
                     /* retryable= */ false);
         }
         context.progress("note: " + remains);

@@ -29,6 +29,7 @@ class EngineStatusTest {
                         "26.1.5+dfsg1",
                         false,
                         true,
+                        false,
                         Optional.of(new EngineStatus.Running(
                                 "20.10.24+dfsg1",
                                 "1.41",
@@ -37,6 +38,7 @@ class EngineStatusTest {
                                 "",
                                 "overlayfs",
                                 true,
+                                Optional.empty(),
                                 "/opt/docker",
                                 3,
                                 5,
@@ -48,7 +50,7 @@ class EngineStatusTest {
     @Test
     void empty_output_means_not_installed() {
         assertThat(EngineStatus.parse(""))
-                .isEqualTo(new EngineStatus(false, false, "", false, false, Optional.empty()));
+                .isEqualTo(new EngineStatus(false, false, "", false, false, false, Optional.empty()));
     }
 
     @Test

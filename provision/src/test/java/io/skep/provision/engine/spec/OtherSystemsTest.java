@@ -169,10 +169,10 @@ class OtherSystemsTest {
             case FLATCAR ->
                 assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER))
                         .hasMessageContaining("Flatcar ships it with the operating system");
-            case ALPINE -> upgrade(context, host, initialSpec);
+            case ALPINE -> upgrade(system, context, host, initialSpec);
             case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU -> {
                 downloadNewest(host, initialSpec);
-                upgrade(context, host, initialSpec);
+                upgrade(system, context, host, initialSpec);
             }
         }
 
@@ -207,16 +207,33 @@ class OtherSystemsTest {
         assertThat(result.stdout()).contains("28.5");
     }
 
-    /** Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. */
-    private static void upgrade(FakeHostContext context, Connection host, Entries spec) throws Exception {
+    /**
+     * Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. Only the upgrade
+     * of the engine takes containerd to its next major version.
+     */
+    private static void upgrade(EmulatedSystem system, FakeHostContext context, Connection host, Entries spec)
+            throws Exception {
         run(context, List.of(new PatchSystem(ENGINE, spec.with("patch_level", Values.text("1")), false)));
         assertThat(shellOutput(host, "dockerd --version")).contains("version " + OLDER);
+        assertRuntime(system, host, "1.7.28");
 
         for (String version : List.of(NEWER, OLDER)) {
             install(context, spec, version);
             assertThat(shellOutput(host, "docker version -f '{{.Server.Version}}'"))
                     .matches(running -> EngineVersion.matches(version, running));
+            assertRuntime(system, host, "2.2.1");
         }
+    }
+
+    /** The systems with RPMs have several versions of containerd and runc, which must stay locked. */
+    private static void assertRuntime(EmulatedSystem system, Connection host, String containerd) throws Exception {
+        if (system == EmulatedSystem.ALPINE || system == EmulatedSystem.UBUNTU) {
+            return;
+        }
+        assertThat(shellOutput(host, "rpm -qa --qf '%{VERSION} ' 'containerd*'; rpm -qa --qf '%{VERSION}' runc"))
+                .isEqualTo(system == EmulatedSystem.ROCKY ? containerd : containerd + " 1.3.4");
+        assertThat(shellOutput(host, system == EmulatedSystem.SUSE ? "zypper -q locks" : "dnf -q versionlock list"))
+                .contains("containerd");
     }
 
     private static void install(FakeHostContext context, Entries spec, String version) throws Exception {

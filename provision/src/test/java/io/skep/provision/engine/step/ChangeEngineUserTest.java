@@ -52,6 +52,18 @@ class ChangeEngineUserTest {
     }
 
     @Test
+    void advises_dockers_packages_if_a_new_engine_comes_without_the_launcher() {
+        FakeEngineHost ubuntu = new FakeEngineHost();
+        ubuntu.host.stub(RootlessService.FIND_MISSING_PROGRAMS, 0, "dockerd-rootless.sh is missing\n");
+
+        assertThatThrownBy(() -> new InstallEngine(ENGINE, ROOTLESS_SPEC).run(contextFor(ubuntu)))
+                .isInstanceOfSatisfying(
+                        UserError.class,
+                        error -> assertThat(error.nextSteps().toString()).contains("source = \"docker\""))
+                .hasMessageContaining("dockerd-rootless.sh is missing");
+    }
+
+    @Test
     void installs_dockers_rootless_extras_for_an_engine_from_docker() throws Exception {
         engine.host.stub("docker.io 2> /dev/null | grep -qE", 1, "");
 

@@ -194,7 +194,7 @@ class PreviousEngineTest {
 
     @Test
     void reports_the_previous_version_until_the_stored_version_is_installed() {
-        EngineStatus stopped = new EngineStatus(true, false, NEW, false, false, Optional.empty());
+        EngineStatus stopped = new EngineStatus(true, false, NEW, false, false, false, Optional.empty());
         Entries stored = Entries.of(Map.of("version", Values.text(OLD)));
         Entries previous = Entries.of(Map.of("former_version", Values.text(OLD)));
 

@@ -33,10 +33,11 @@ public final class EngineOutage {
             "preload",
             "on_destroy",
             "reboot",
+            "held",
             "users");
 
     /** The attributes that do not concern the running engine. Other live settings restart it if it fails to reload them. */
-    private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "reboot", "users");
+    private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "reboot", "held", "users");
 
     private static final String RESTART_DESCRIPTION =
             "which restarts (the node goes out of service and is checked afterward)";

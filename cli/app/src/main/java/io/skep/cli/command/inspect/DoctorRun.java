@@ -31,6 +31,8 @@ import io.skep.provision.doctor.ProbeEndpoint;
 import io.skep.provision.doctor.RequiredRegistries;
 import io.skep.provision.doctor.SwarmPort;
 import io.skep.provision.engine.preflight.EnginePreflight;
+import io.skep.provision.engine.rules.RunningEngines;
+import io.skep.provision.engine.runtime.WaitingUpdates;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.manager.Cluster;
@@ -116,6 +118,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                     engineHosts.add(host);
                     findings.addAll(checkBridges(context, host, name, links));
                     findings.addAll(ContainerNameServers.check(name, networks));
+                    findings.addAll(WaitingUpdates.check(name, connection));
                     List<LegacyStatus> hostLegacy = LegacyStatus.read(context, host);
                     legacy.addAll(hostLegacy);
                     checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
@@ -132,6 +135,7 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
         }
         // The remaining checks involve several hosts.
         findings.addAll(checks.compareHosts(inspections));
+        findings.addAll(new RunningEngines(hosts.state(), hosts.refresh()).caveats());
         findings.addAll(GossipHealth.check(context, engineHosts));
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param replaced the packages that they replace; these are removed in the same apt run, keeping their configuration and
  *     data
  */
-record AptPackages(List<String> names, List<String> replaced) {
+public record AptPackages(List<String> names, List<String> replaced) {
     /**
      * Prints the packages to download, and measures the mirror's speed by downloading the start of the largest one.
      * That download stops after 4 MB or about two seconds.
@@ -46,14 +46,21 @@ record AptPackages(List<String> names, List<String> replaced) {
     private static final List<String> DOCKER_NAMES =
             List.of("docker-ce", "docker-ce-cli", "containerd.io", "docker-ce-rootless-extras");
 
+    private static final String UPGRADE_RUNTIME = Scripts.load(AptPackages.class, "upgrade-runtime.sh");
     private static final String MATCH_EXTRAS = Scripts.load(AptPackages.class, "rootless-extras.sh");
 
     /** Brings Docker's package for rootless mode to the engine's version, if both are installed. */
     static final Command MATCH_ROOTLESS_EXTRAS = AptScript.of(MATCH_EXTRAS);
 
-    /** The packages provided by Debian and Ubuntu. */
+    /** Defines the functions with which the CLI keeps its plugins when the engine comes from another source. */
+    private static final String PLUGINS = Scripts.load(AptPackages.class, "plugins.sh");
+
+    /**
+     * The packages provided by Debian and Ubuntu. Docker's package of Compose stays beside them: it depends on no
+     * engine, and Debian 12 has no plugin to take its place.
+     */
     static final AptPackages DISTRIBUTION =
-            new AptPackages(DISTRIBUTION_NAMES, concat(DOCKER_NAMES, "docker-buildx-plugin", "docker-compose-plugin"));
+            new AptPackages(DISTRIBUTION_NAMES, concat(DOCKER_NAMES, "docker-buildx-plugin"));
 
     /** The packages provided by Docker. */
     static final AptPackages DOCKER = new AptPackages(DOCKER_NAMES, concat(DISTRIBUTION_NAMES, "podman-docker"));
@@ -96,6 +103,7 @@ record AptPackages(List<String> names, List<String> replaced) {
         return AptScript.of(FIND_APPARMOR
                 + AptResolution.of(packageSpecs)
                 + AptResolution.FIND_PREPARED
+                + PLUGINS
                 + """
                 held=$(apt-mark showhold $indexless)
                 [ -z "$held" ] || apt-mark unhold %1$s $indexless > /dev/null 2>&1
@@ -106,6 +114,7 @@ record AptPackages(List<String> names, List<String> replaced) {
                     away="$away $package-"
                   fi
                 done
+                [ -z "$away" ] || note_plugins
                 policy=/usr/sbin/policy-rc.d
                 if [ ! -d /run/systemd/system ] && { [ ! -e $policy ] || grep -qs '^# skep' $policy; }; then
                   printf '#!/bin/sh\\n# skep, while it installs\\nexit 101\\n' > $policy
@@ -123,7 +132,9 @@ record AptPackages(List<String> names, List<String> replaced) {
                                 String.join(" ", replaced),
                                 Command.quoteAll(packageSpecs),
                                 INSTALLED_STATES)
-                + markScript("hold", String.join(" ", names) + " $held", " $indexless") + "exit $status\n");
+                + markScript("hold", String.join(" ", names) + " $held", " $indexless")
+                + "[ $status != 0 ] || restore_plugins " + (equals(DOCKER) ? "docker" : "distribution") + "\n"
+                + "exit $status\n");
     }
 
     /** Returns a command that downloads packages into apt's cache without releasing holds. */
@@ -151,6 +162,17 @@ record AptPackages(List<String> names, List<String> replaced) {
     static Command installPlugin(String name) {
         return AptScript.of(
                 "apt install --no-remove %1$s || { apt update; apt install --no-remove %1$s; }\n".formatted(name));
+    }
+
+    /** Returns a command that holds the installed engine and its runtime. {@code apt check} waits for dpkg's lock. */
+    public static Command hold() {
+        return AptScript.of(
+                "apt check > /dev/null\n" + markScript("hold", String.join(" ", EITHER.names), /* options= */ ""));
+    }
+
+    /** Implements {@link io.skep.provision.engine.installer.EngineInstaller.WithRuntime#upgradeRuntime}. */
+    static Command upgradeRuntime(String name, String version) {
+        return AptScript.of("set -- " + Command.quoteAll(List.of(name, version)) + "\n" + UPGRADE_RUNTIME);
     }
 
     /** Returns a command that releases the holds on these packages. */

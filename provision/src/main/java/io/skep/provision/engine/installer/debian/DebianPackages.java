@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.debian;
 
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.facts.HostFacts;
@@ -21,6 +22,7 @@ public final class DebianPackages
         implements EngineInstaller.Cacheable,
                 EngineInstaller.WithRootlessExtras,
                 EngineInstaller.WithBuildx,
+                EngineInstaller.WithRuntime,
                 EngineInstaller.WithSystemUpgrade,
                 EngineInstaller.Removable {
 
@@ -144,6 +146,21 @@ public final class DebianPackages
         }
         specs.addAll(List.of("iptables", "ca-certificates"));
         return specs;
+    }
+
+    @Override
+    public Command listOffers() {
+        return AptPolicy.COMMAND;
+    }
+
+    @Override
+    public PackageOffers parseOffers(String listing) {
+        return AptPolicy.parse(listing, ENGINE_PACKAGE, "containerd");
+    }
+
+    @Override
+    public Command upgradeRuntime(String name, String version) {
+        return AptPackages.upgradeRuntime(name, version);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.skep.provision.engine.installer.debian;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.facts.HostFacts;
@@ -25,6 +26,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
         implements EngineInstaller.Cacheable,
                 EngineInstaller.WithRootlessExtras,
                 EngineInstaller.WithBuildx,
+                EngineInstaller.WithRuntime,
                 EngineInstaller.Removable {
 
     private static final String ENGINE_PACKAGE = "docker-ce";
@@ -117,6 +119,21 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     private static String withVersion(String name, Optional<String> version) {
         return name + version.map(text -> "=" + text).orElse("");
+    }
+
+    @Override
+    public Command listOffers() {
+        return AptPolicy.COMMAND;
+    }
+
+    @Override
+    public PackageOffers parseOffers(String listing) {
+        return AptPolicy.parse(listing, ENGINE_PACKAGE, CONTAINERD_PACKAGE);
+    }
+
+    @Override
+    public Command upgradeRuntime(String name, String version) {
+        return AptPackages.upgradeRuntime(name, version);
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Scripts;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.InstalledRpms;
+import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.PackageVersion;
 import io.skep.provision.facts.HostFacts;
@@ -32,6 +34,7 @@ public record RpmPackages(
         String source, Set<String> systems, String enginePackage, String cliPackage, Optional<RpmRepository> repository)
         implements EngineInstaller.Downloadable,
                 EngineInstaller.WithBuildx,
+                EngineInstaller.WithRuntime,
                 EngineInstaller.WithSystemUpgrade,
                 EngineInstaller.Removable {
     private static final Pattern LIST_LINE = Pattern.compile("(\\S+)\\.[^.\\s]+\\s+(?:\\d+:)?(\\d\\S*)\\s+\\S+\\s*");
@@ -52,6 +55,15 @@ public record RpmPackages(
                 tool=latest_dnf
               fi
             fi
+            """;
+
+    /**
+     * Sets {@code $ignore} to the option that ignores the version locks without removing them. dnf 5 has them built in,
+     * whereas dnf 4 and yum use a plugin.
+     */
+    private static final String IGNORE_LOCKS = """
+            ignore=--disableplugin=versionlock
+            case $("$tool" --version) in dnf5*) ignore='--setopt=disable_excludes=*' ;; esac
             """;
 
     private static final String MATCH_ROOTLESS_EXTRAS = Scripts.load(RpmPackages.class, "rootless-extras.sh");
@@ -171,15 +183,38 @@ public record RpmPackages(
             """.formatted(lockedPackages(), quotedSpecs));
     }
 
-    /**
-     * Downloads the packages, ignoring the version locks without removing them. The option for that
-     * differs: dnf 5 has version locks built in, whereas dnf 4 and yum use a plugin.
-     */
+    @Override
+    public Command listOffers() {
+        return Command.readOnly(
+                "sh",
+                "-c",
+                InstalledRpms.LIST_RUNTIME + findPackageManager() + IGNORE_LOCKS
+                        + "\"$tool\" -q -C \"$ignore\" list --showduplicates " + lockedPackages() + "\nexit 0\n");
+    }
+
+    @Override
+    public PackageOffers parseOffers(String listing) {
+        return InstalledRpms.offers(
+                listing, parseList(listing), enginePackage, isDockers() ? "containerd.io" : "containerd");
+    }
+
+    /** Locks the package again, at its new version, if it was locked. */
+    @Override
+    public Command upgradeRuntime(String name, String version) {
+        return PackageScript.of(
+                "set -- " + Command.quoteAll(List.of(name, version)) + "\n" + findPackageManager() + """
+            locked=$("$tool" -q versionlock list 2> /dev/null | grep -E "(^|:|name: )$1(-[0-9]|\\$)")
+            [ -z "$locked" ] || "$tool" -q -y versionlock delete "$1" > /dev/null
+            "$tool" -y upgrade "$1-$2"
+            status=$?
+            [ -z "$locked" ] || "$tool" -q -y versionlock add "$1" || exit 1
+            exit "$status"
+            """);
+    }
+
     @Override
     public Command download(Optional<String> version, String listing) {
-        return PackageScript.of(findPackageManager() + """
-            ignore=--disableplugin=versionlock
-            case $("$tool" --version) in dnf5*) ignore='--setopt=disable_excludes=*' ;; esac
+        return PackageScript.of(findPackageManager() + IGNORE_LOCKS + """
             "$tool" -y "$ignore" install --downloadonly %s
             """.formatted(quotedSpecs(version, listing)));
     }

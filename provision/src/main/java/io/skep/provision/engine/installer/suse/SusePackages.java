@@ -2,11 +2,14 @@ package io.skep.provision.engine.installer.suse;
 
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.InstalledRpms;
+import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.PackageVersion;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -19,6 +22,7 @@ import java.util.regex.Pattern;
 public final class SusePackages
         implements EngineInstaller.Downloadable,
                 EngineInstaller.WithBuildx,
+                EngineInstaller.WithRuntime,
                 EngineInstaller.WithSystemUpgrade,
                 EngineInstaller.Removable {
 
@@ -31,7 +35,7 @@ public final class SusePackages
      * repository.
      */
     private static final Pattern LINE =
-            Pattern.compile("(?m)^[^|]*\\| docker +\\| package +\\| (\\S+) +\\|[^|]*\\|[^|]*$");
+            Pattern.compile("(?m)^[^|]*\\| (\\S+) +\\| package +\\| (\\S+) +\\|[^|]*\\|[^|]*$");
 
     /**
      * Defines a zypper wrapper that treats informational exit codes above 100 (restart recommended, repository skipped)
@@ -78,7 +82,7 @@ public final class SusePackages
     /** Returns versions in the engine's notation: package {@code 28.5.1_ce-2.1} contains engine {@code 28.5.1-ce}. */
     @Override
     public List<String> parseVersions(String listing) {
-        return packageVersions(listing).stream()
+        return packageVersions(listing, "docker").stream()
                 .map(SusePackages::toEngineVersion)
                 .toList();
     }
@@ -111,7 +115,7 @@ public final class SusePackages
     }
 
     private static String versionSuffix(Optional<String> version, String listing) {
-        return version.flatMap(engineVersion -> packageVersions(listing).stream()
+        return version.flatMap(engineVersion -> packageVersions(listing, "docker").stream()
                         .filter(packageVersion ->
                                 toEngineVersion(packageVersion).equals(engineVersion))
                         .findFirst())
@@ -134,10 +138,41 @@ public final class SusePackages
         return PackageScript.of(ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + "\n");
     }
 
-    private static List<String> packageVersions(String listing) {
+    @Override
+    public Command listOffers() {
+        return Command.readOnly(
+                "sh",
+                "-c",
+                InstalledRpms.LIST_RUNTIME + "zypper --non-interactive --quiet --no-refresh search -s --match-exact "
+                        + LOCKED_PACKAGES + "\n");
+    }
+
+    @Override
+    public PackageOffers parseOffers(String listing) {
+        Map<String, List<String>> versions = Map.of(
+                "docker", parseVersions(listing),
+                "containerd", packageVersions(listing, "containerd"),
+                "runc", packageVersions(listing, "runc"));
+        return InstalledRpms.offers(listing, versions, "docker", "containerd");
+    }
+
+    @Override
+    public Command upgradeRuntime(String name, String version) {
+        return PackageScript.of("set -- " + Command.quoteAll(List.of(name, version)) + "\n" + ZYPPER_FUNCTION + """
+                locked=$(zypp --quiet locks | grep -w "$1")
+                [ -z "$locked" ] || zypp --quiet removelock "$1" > /dev/null
+                zypp install --no-recommends "$1=$2"
+                installed=$?
+                [ -z "$locked" ] || zypp --quiet addlock "$1" || exit 1
+                exit "$installed"
+                """);
+    }
+
+    private static List<String> packageVersions(String listing, String name) {
         return LINE.matcher(listing)
                 .results()
-                .map((MatchResult line) -> line.group(1))
+                .filter(line -> line.group(1).equals(name))
+                .map((MatchResult line) -> line.group(2))
                 .distinct()
                 .sorted(PackageVersion.NEWEST_FIRST)
                 .toList();

@@ -109,7 +109,7 @@ class BundledEngineTest {
     @Test
     void detects_a_different_engine_in_a_bundle_with_the_same_name() throws Exception {
         engine.withBinary("27.5.1").restart();
-        engine.host.stub("readlink", 1, "").stub(PresentImages.COMMAND, 0, "");
+        engine.host.stub("readlink /", 1, "").stub(PresentImages.COMMAND, 0, "");
 
         assertThat(Values.textOf(
                         Values.entriesOf(refresh(SPEC, Optional.empty()).values(), "bundle"), "sha256"))

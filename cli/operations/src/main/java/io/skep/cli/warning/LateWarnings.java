@@ -1,0 +1,96 @@
+package io.skep.cli.warning;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.apply.LateCheck;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.provision.engine.rules.InstalledVersions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives the warnings about engine versions that only an apply can know, as its plan would have given them. A hazard is
+ * told before the first step that it concerns, and with {@code -strict} that step fails.
+ */
+public final class LateWarnings implements LateCheck.Watch {
+
+    private final Plan plan;
+    private final InstalledVersions versions;
+    private final boolean strict;
+    private final Set<Optional<String>> toldHints = new HashSet<>();
+
+    /** The versions for which {@link #hazards} were worked out. That takes long in a large fleet, which has few versions. */
+    private Set<String> judged = Set.of();
+
+    private List<Diagnostic> hazards = List.of();
+
+    private LateWarnings(Plan plan, InstalledVersions versions, boolean strict) {
+        this.plan = plan;
+        this.versions = versions;
+        this.strict = strict;
+    }
+
+    public static LateCheck check(boolean strict) {
+        return (plan, resources, context, refreshed) ->
+                new LateWarnings(plan, new InstalledVersions(plan, resources, context, refreshed), strict);
+    }
+
+    @Override
+    public synchronized void beforeStep(Step step, ApplyContext context) {
+        boolean joins = versions.joins(step.address());
+        if (!joins && !InstalledVersions.mayConcern(step.address())) {
+            return;
+        }
+        for (Diagnostic hazard : hazards()) {
+            if (!joins && !resources(hazard).contains(step.address().toString())) {
+                continue;
+            }
+            if (strict) {
+                throw new UserError(
+                        "-strict is set, and the topology does not accept the hazard "
+                                + hazard.tag().orElseThrow().id() + ", which only the installed engines have shown",
+                        NextStep.skep("plan"));
+            }
+            if (toldHints.add(hazard.hint())) {
+                context.progress("warning: " + hazard.detail());
+            }
+        }
+    }
+
+    @Override
+    public List<Diagnostic> warnings() {
+        return newAmong(versions.allWarnings());
+    }
+
+    private List<Diagnostic> hazards() {
+        Set<String> found = versions.found();
+        if (!found.equals(judged)) {
+            judged = found;
+            hazards = newAmong(versions.warningsOfEngines()).stream()
+                    .filter(warning -> warning.risk().isHazard())
+                    .toList();
+        }
+        return hazards;
+    }
+
+    private List<Diagnostic> newAmong(List<Diagnostic> warnings) {
+        return new WarningSelection(plan.acceptances())
+                .unaccepted(warnings).stream()
+                        .filter(warning -> plan.warnings().stream().noneMatch(told -> covers(told, warning)))
+                        .toList();
+    }
+
+    /** Each note on versions has a hint of its own. */
+    private static boolean covers(Diagnostic told, Diagnostic warning) {
+        return told.hint().equals(warning.hint()) && resources(told).containsAll(resources(warning));
+    }
+
+    private static List<String> resources(Diagnostic warning) {
+        return warning.tag().map(tag -> tag.resources()).orElse(List.of());
+    }
+}

@@ -1,0 +1,105 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.state.State;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.EngineSurvey;
+import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.store.ImageStore;
+import io.skep.provision.problem.Problem;
+import io.skep.provision.warning.EngineWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Judges the engines that a refresh has read, for {@code status} and {@code doctor}. They get the warnings of a plan that
+ * would build this swarm anew. Performs no I/O.
+ */
+public record RunningEngines(State state, RefreshResult refresh) {
+
+    private static final String CHECK = "engine";
+
+    /** Returns what is wrong now, or will be after the next restart. */
+    public List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        statuses()
+                .forEach((engine, status) -> VersionWarnings.packageAhead(engine, spec(engine), status)
+                        .ifPresent(warning -> problems.add(ofHost(engine, warning))));
+        versionWarnings().stream()
+                .filter(RunningEngines::breaksSomething)
+                .forEach(warning -> problems.add(Problem.of(CHECK, Problem.Subject.SWARM, warning)));
+        return problems;
+    }
+
+    /** Returns what matters only in some situations. Only {@code doctor} lists that. */
+    public List<Problem> caveats() {
+        List<Problem> problems = new ArrayList<>();
+        statuses()
+                .forEach((engine, status) -> ImageStore.warnings(engine, spec(engine), status)
+                        .forEach(warning -> problems.add(ofHost(engine, warning))));
+        versionWarnings().stream()
+                .filter(warning -> !breaksSomething(warning))
+                .forEach(warning -> problems.add(Problem.of(CHECK, Problem.Subject.SWARM, warning)));
+        return problems;
+    }
+
+    private static boolean breaksSomething(Diagnostic warning) {
+        return EngineWarnings.ENCRYPTED_NETWORK_SPLIT.matches(warning)
+                || EngineWarnings.ENGINE_VERSION_BROKEN.matches(warning);
+    }
+
+    private List<Diagnostic> versionWarnings() {
+        List<EngineMove> moves = new ArrayList<>();
+        statuses().forEach((engine, status) -> {
+            EngineVersions versions = EngineVersions.of(status);
+            boolean inSwarm = state.resource(engine.node()).isPresent();
+            // Without its version, because no line of a topology has been warned of.
+            EngineSpec spec = EngineSpec.of(storedSpec(engine).with(EngineSpec.VERSION, Value.NOTHING));
+            moves.add(new EngineMove(engine, spec, versions, versions, /* changes= */ true, inSwarm, inSwarm));
+        });
+        return VersionCheck.warnings(VersionCheck.Tense.RUNNING, moves, this::workloads);
+    }
+
+    private List<Workload> workloads(String kind) {
+        return state.resources().values().stream()
+                .filter(stored -> stored.address().is(kind))
+                .map(stored -> new Workload(
+                        refresh.context().observed(stored.address()),
+                        Optional.of(stored.spec()),
+                        new Change.Create(stored.address(), stored.spec(), /* resumed= */ false)))
+                .toList();
+    }
+
+    private SortedMap<Address, EngineStatus> statuses() {
+        SortedMap<Address, EngineStatus> statuses = new TreeMap<>();
+        EngineSurvey.in(refresh.cache()).readings().forEach((engine, reading) -> {
+            if (reading.status().daemon().isPresent()) {
+                statuses.put(engine, reading.status());
+            }
+        });
+        return statuses;
+    }
+
+    private Problem ofHost(Address engine, Diagnostic warning) {
+        String name = HostOutputs.of(refresh.context().outputs(engine.host())).nameOr(engine.host());
+        return Problem.of(CHECK, Problem.Subject.ofHost(name, engine.host()), warning);
+    }
+
+    private EngineSpec spec(Address engine) {
+        return EngineSpec.of(storedSpec(engine));
+    }
+
+    private Entries storedSpec(Address engine) {
+        return state.resource(engine).map(ResourceState::spec).orElse(Entries.NONE);
+    }
+}
