@@ -35,7 +35,9 @@ class PackageRunsTest {
     /** Parts of scripts, which another file runs in the environment. */
     private static final Set<String> FRAGMENTS = Set.of(
             "engine/installer/debian/docker-repository.sh",
+            "engine/installer/debian/plugins.sh",
             "engine/installer/debian/rootless-extras.sh",
+            "engine/installer/debian/upgrade-runtime.sh",
             "engine/installer/rpm/RpmRepository.java",
             "engine/installer/rpm/rootless-extras.sh",
             "setting/kind/packages.sh");

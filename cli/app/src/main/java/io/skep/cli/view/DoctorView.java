@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param hosts the hosts that responded, by name
  * @param legacyContainers the legacy swarm containers on those hosts
  * @param partlyResolved the hosts that may need a registry whose name was not resolved
+ * @param knownFaults sentences on the faults of the engines' versions that only some event sets off
  */
 public record DoctorView(
         SortedMap<String, HostInspection> hosts,
@@ -32,7 +34,8 @@ public record DoctorView(
         List<HostLatency> latencies,
 
         List<LegacyStatus> legacyContainers,
-        Set<String> partlyResolved) {
+        Set<String> partlyResolved,
+        List<String> knownFaults) {
 
     private static final String FORMAT_VERSION = "1.0";
     private static final int KILOBYTES_PER_MEGABYTE = 1024;
@@ -57,7 +60,8 @@ public record DoctorView(
                                 latency.roundTrip()))
                         .toList(),
                 legacyContainers,
-                partlyResolved.stream().map(display).collect(Collectors.toSet()));
+                partlyResolved.stream().map(display).collect(Collectors.toSet()),
+                knownFaults);
     }
 
     /** Returns the tables, followed by the problems. */
@@ -77,6 +81,8 @@ public record DoctorView(
         ports.forEach(
                 port -> renderMatrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         text.append(new LatencyView(latencies).text());
+        knownFaults.forEach(
+                fault -> text.append("\nKnown fault: ").append(fault).append('\n'));
         return text + "\n" + problems.text("No problems found.");
     }
 
@@ -140,6 +146,7 @@ public record DoctorView(
                                 .with("port", probe.port().number())
                                 .with("protocol", probe.port().protocol())
                                 .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
+                .withEach("known_faults", knownFaults, Function.identity())
                 .with("latency", new LatencyView(latencies).json())));
     }
 

@@ -41,7 +41,8 @@ class DoctorViewTest {
                     new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
             List.of(),
             List.of(),
-            Set.of());
+            Set.of(),
+            List.of());
     private static final ProblemsView PROBLEMS = new ProblemsView(
             List.of(Problem.error(
                     "port",
@@ -70,7 +71,7 @@ class DoctorViewTest {
 
     @Test
     void reports_that_no_problems_were_found() {
-        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), Set.of())
+        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), Set.of(), List.of())
                         .text(new ProblemsView(List.of(), Optional.empty(), "skep")))
                 .endsWith("No problems found.");
     }

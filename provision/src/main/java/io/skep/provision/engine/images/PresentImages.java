@@ -91,9 +91,11 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Returns the images of the archive that are not present under all of their tags. */
     public List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
-        List<ImageArchive.Image> images = expectedImages(file, overridden);
+        List<ImageArchive.Image> images = expectedImages(file, overridden).stream()
+                .filter(image -> !hasIdOf(image))
+                .toList();
         if (!usesContainerdStore) {
-            return images.stream().filter(image -> !hasIdOf(image)).toList();
+            return images;
         }
         List<String> names = images.stream()
                 .filter(this::hasNamesOf)

@@ -12,14 +12,17 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.VersionNote;
+import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.engine.store.ImageStore;
 import io.skep.provision.problem.Problem;
-import io.skep.provision.warning.EngineWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Judges the engines that a refresh has read, for {@code status} and {@code doctor}. They get the warnings of a plan that
@@ -28,6 +31,8 @@ import java.util.TreeMap;
 public record RunningEngines(State state, RefreshResult refresh) {
 
     private static final String CHECK = "engine";
+    private static final Set<Topic> BREAKING = Set.of(Topic.BROKEN, Topic.ENCRYPTION);
+    private static final Set<Topic> OCCASIONAL = Set.of(Topic.FAULT, Topic.GOSSIP);
 
     /** Returns what is wrong now, or will be after the next restart. */
     public List<Problem> problems() {
@@ -35,30 +40,33 @@ public record RunningEngines(State state, RefreshResult refresh) {
         statuses()
                 .forEach((engine, status) -> VersionWarnings.packageAhead(engine, spec(engine), status)
                         .ifPresent(warning -> problems.add(ofHost(engine, warning))));
-        versionWarnings().stream()
-                .filter(RunningEngines::breaksSomething)
+        versionWarnings(BREAKING::contains)
                 .forEach(warning -> problems.add(Problem.of(CHECK, Problem.Subject.SWARM, warning)));
         return problems;
     }
 
-    /** Returns what matters only in some situations. Only {@code doctor} lists that. */
+    /** Returns what does not work as the topology may expect. Only {@code doctor} lists that. */
     public List<Problem> caveats() {
         List<Problem> problems = new ArrayList<>();
         statuses()
                 .forEach((engine, status) -> ImageStore.warnings(engine, spec(engine), status)
                         .forEach(warning -> problems.add(ofHost(engine, warning))));
-        versionWarnings().stream()
-                .filter(warning -> !breaksSomething(warning))
+        versionWarnings(topic -> !BREAKING.contains(topic) && !OCCASIONAL.contains(topic))
                 .forEach(warning -> problems.add(Problem.of(CHECK, Problem.Subject.SWARM, warning)));
         return problems;
     }
 
-    private static boolean breaksSomething(Diagnostic warning) {
-        return EngineWarnings.ENCRYPTED_NETWORK_SPLIT.matches(warning)
-                || EngineWarnings.ENGINE_VERSION_BROKEN.matches(warning);
+    /**
+     * Returns sentences on the faults that strike only after some event. They may explain a symptom, but are no problem
+     * of a swarm that works.
+     */
+    public List<String> knownFaults() {
+        return versionWarnings(OCCASIONAL::contains).stream()
+                .map(warning -> warning.detail() + " " + warning.hint().orElseThrow())
+                .toList();
     }
 
-    private List<Diagnostic> versionWarnings() {
+    private List<Diagnostic> versionWarnings(Predicate<Topic> topics) {
         List<EngineMove> moves = new ArrayList<>();
         statuses().forEach((engine, status) -> {
             EngineVersions versions = EngineVersions.of(status);
@@ -67,7 +75,11 @@ public record RunningEngines(State state, RefreshResult refresh) {
             EngineSpec spec = EngineSpec.of(storedSpec(engine).with(EngineSpec.VERSION, Value.NOTHING));
             moves.add(new EngineMove(engine, spec, versions, versions, /* changes= */ true, inSwarm, inSwarm));
         });
-        return VersionCheck.warnings(VersionCheck.Tense.RUNNING, moves, this::workloads);
+        return VersionNote.all().stream()
+                .filter(note -> topics.test(note.topic()))
+                .flatMap(note ->
+                        new VersionCheck(VersionCheck.Tense.RUNNING, moves, this::workloads, note).warning().stream())
+                .toList();
     }
 
     private List<Workload> workloads(String kind) {

@@ -42,11 +42,14 @@ record VersionCheck(
                 .toList();
     }
 
-    private Optional<Diagnostic> warning() {
+    Optional<Diagnostic> warning() {
         return switch (note.topic()) {
             // A version that the topology names has already been warned of, at its line.
             case BROKEN -> fault(EngineWarnings.ENGINE_VERSION_BROKEN, engine -> !namesAffectedVersion(engine));
             case FAULT -> fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm);
+            case GOSSIP ->
+                fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm)
+                        .filter(_ -> select(EngineMove::inSwarm).size() > 1);
             case ROUTING_MESH ->
                 fault(EngineWarnings.ENGINE_VERSION_CAVEAT, EngineMove::inSwarm)
                         .filter(_ -> !services(Service::usesRoutingMesh).isEmpty());

@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SimulatedEngine {
 
-    private static final Pattern LOAD_COMMAND = Pattern.compile("docker load -q -i ([^;]+);");
+    private static final Pattern LOAD_COMMAND = Pattern.compile("docker load -q -i ([^; ]+)");
     private static final Map<String, String> REMOVALS = Stream.concat(
                     EngineFiles.PATHS.stream(), Stream.of(EngineDowntime.RESTART_MARKER))
             .collect(Collectors.toMap(path -> TlsFiles.removeCommand(path).line(), path -> path));
@@ -351,6 +351,10 @@ public final class SimulatedEngine {
                     .map(image -> image.getValue() + " " + image.getKey() + "\n")
                     .collect(Collectors.joining());
             return Optional.of(isRunning() ? new CommandResult(0, output, "") : FAILURE);
+        }
+        if (command.line().matches("docker image inspect [^-].*")) {
+            // A simulated image has no content, and keeps its ID in either store. So only that can match an archive.
+            return Optional.of(new CommandResult(0, "[]", ""));
         }
         Matcher loadCommand = LOAD_COMMAND.matcher(command.line());
         return loadCommand.find() ? Optional.of(loadArchive(loadCommand.group(1))) : Optional.empty();

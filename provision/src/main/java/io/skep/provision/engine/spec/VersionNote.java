@@ -27,6 +27,8 @@ public record VersionNote(
         BROKEN,
         /** If a plan brings the version to a node. */
         FAULT,
+        /** Like a fault, if the swarm has several nodes. */
+        GOSSIP,
         /** Like a fault, if services use the routing mesh. */
         ROUTING_MESH,
         /** If a plan creates an overlay network with an IPv6 subnet, or brings these versions to a swarm that has one. */

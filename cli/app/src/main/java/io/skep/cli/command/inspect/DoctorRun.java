@@ -135,7 +135,8 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
         }
         // The remaining checks involve several hosts.
         findings.addAll(checks.compareHosts(inspections));
-        findings.addAll(new RunningEngines(hosts.state(), hosts.refresh()).caveats());
+        RunningEngines engines = new RunningEngines(hosts.state(), hosts.refresh());
+        findings.addAll(engines.caveats());
         findings.addAll(GossipHealth.check(context, engineHosts));
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1
@@ -148,7 +149,8 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
         return new DoctorRun(
                 hosts,
                 findings,
-                new DoctorView(inspections, requiredPorts, probes, latencies, legacy, partlyResolved),
+                new DoctorView(
+                        inspections, requiredPorts, probes, latencies, legacy, partlyResolved, engines.knownFaults()),
                 displayNames);
     }
 

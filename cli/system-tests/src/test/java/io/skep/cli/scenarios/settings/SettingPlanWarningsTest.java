@@ -93,7 +93,7 @@ class SettingPlanWarningsTest {
         fleet.edit(
                 "swarm {}",
                 LATE.formatted(
-                        "version = \"29.8.1\"  data_root = \"/opt/docker\"  proxy { http = \"http://proxy.example:3128\" }",
+                        "version = \"29.8.1\"  data_root = \"/opt/docker\"  storage_driver = \"overlayfs\"  proxy { http = \"http://proxy.example:3128\" }",
                         "role = \"manager\"  advertise_addr = \"203.0.113.7\""));
         String plan = fleet.runSuccessfully("plan");
         assertRaised(EngineWarnings.IMAGES_OUTSIDE_DATA_ROOT, plan);
