@@ -146,9 +146,12 @@ class RealRepositoryTest {
     void docker_packages_replace_distribution_packages_and_keep_containers() throws Exception {
         Entries spec = spec("20.10", fingerprint);
         assertThat(refresh(spec).values().get("source")).isEqualTo(Values.text("distribution"));
+        host.exec("/usr/lib/apt/apt-helper -o APT::Sandbox::User=root download-file "
+                + url().replace("/docker", "/compose-v2.deb") + " /srv/compose.deb && dpkg -i /srv/compose.deb");
 
         install(spec);
 
+        assertThat(host.exec("docker compose version")).contains("docker-compose-plugin");
         assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
         assertThat(host.exec("apt-mark showhold")).isEqualTo("containerd.io\ndocker-ce\ndocker-ce-cli");
         assertThat(host.exec("dpkg-query -W -f '${db:Status-Status}' docker.io"))
@@ -181,6 +184,7 @@ class RealRepositoryTest {
         install(Entries.of(Map.of("version", Values.text("20.10"), "source", Values.text("distribution"))));
 
         assertOwnersEntryWorks();
+        assertThat(host.exec("docker compose version")).contains("docker-compose-plugin");
         assertThat(host.exec("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
         assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }

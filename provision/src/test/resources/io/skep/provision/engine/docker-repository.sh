@@ -52,6 +52,17 @@ for suite in bookworm trixie; do
   packed "engine-$suite" docker-ce "$version" 'Depends: containerd.io, docker-ce-cli, iptables%s\nConflicts: docker.io\n'
 done
 
+# plugin PACKAGE FILE RELATIONS: a stand-in for Compose, which says which package it is from
+plugin() {
+  mkdir -p "$1/DEBIAN" "$1/usr/libexec/docker/cli-plugins"
+  printf 'Package: %s\nVersion: 1\nArchitecture: amd64\nMaintainer: -\nDescription: made for a test\n%s\n' "$1" "$3" > "$1/DEBIAN/control"
+  printf '#!/bin/sh\necho \047{"SchemaVersion": "0.1.0", "Vendor": "%s"}\047\n' "$1" | install /dev/stdin "$1/usr/libexec/docker/cli-plugins/docker-compose"
+  dpkg-deb -b "$1" "$2" > /dev/null
+}
+plugin docker-compose-plugin "$pool/docker-compose-plugin.deb" 'Enhances: docker-ce-cli'
+# As Ubuntu's, this one depends on the distribution's engine.
+plugin docker-compose-v2 /srv/www/compose-v2.deb 'Depends: docker.io'
+
 cat > /srv/make/sign <<'SIGN'
 #!/bin/sh
 # sign KEY [RELEASE LINES]: writes the lists of packages and signs them anew

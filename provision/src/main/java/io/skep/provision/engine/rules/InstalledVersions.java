@@ -19,6 +19,7 @@ import io.skep.provision.engine.spec.VersionNote.Topic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -103,7 +104,7 @@ public final class InstalledVersions {
     private EngineMove move(Address engine, String containerd) {
         return new EngineMove(
                 engine,
-                EngineSpec.of(resources.get(engine).spec()),
+                EngineSpec.of(Objects.requireNonNull(resources.get(engine)).spec()),
                 versionsBefore(engine),
                 new EngineVersions(version(engine), containerd),
                 hasChanged(engine),

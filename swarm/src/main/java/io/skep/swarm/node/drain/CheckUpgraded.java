@@ -38,6 +38,10 @@ import java.util.Optional;
 public record CheckUpgraded(Address address, String observe) implements ClusterStep {
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
+
+    /** A swarm's only manager knows no peer after a restart, and workers look for it once a minute (NetworkDB's rejoin interval). */
+    private static final Duration OVERLAY_TIMEOUT = Duration.ofSeconds(80);
+
     private static final String ADVICE =
             ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back";
 
@@ -92,7 +96,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
      * needed because the other nodes take a while to become ready again after a manager's restart.
      */
     private boolean awaitOverlay(ApplyContext context) throws RemoteException, InterruptedException {
-        Backoff backoff = context.backoff(Duration.ofSeconds(30), Duration.ofSeconds(2));
+        Backoff backoff = context.backoff(OVERLAY_TIMEOUT, Duration.ofSeconds(2));
         while (OverlayProbe.probeFrom(context, address) != OverlayProbe.Outcome.CONNECTED) {
             if (!backoff.awaitNext()) {
                 return false;

@@ -39,7 +39,8 @@ class ExistingEngineTest extends FleetFixture {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     ``                                     | false | ``
                     labels = { size = "small" }            | false | ``
-                    storage_driver = "overlay2"            | false | ``
+                    storage_driver = "overlayfs"           | false | ``
+                    storage_driver = "overlay2"            | true  | storage_driver: "overlayfs" -> "overlay2"
                     data_root = "/var/lib/docker"          | false | ``
                     storage_opts = []                      | false | ``
                     options = { mtu = 1400, debug = true } | false | ``
