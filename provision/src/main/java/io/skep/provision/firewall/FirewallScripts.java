@@ -170,6 +170,15 @@ final class FirewallScripts {
     /** Starts the timer, loads the rules in the input and prints the ID of the trial. */
     static final Command TRY = control("try", Long.toString(trialSeconds()));
 
+    /**
+     * nft lists protocols by number until netbase provides their names, and by name afterwards, which would read as drift.
+     * Debian's nftables only recommends netbase, and the engine's packages install it later.
+     */
+    private static final String APT_INSTALL = """
+            apt update; apt install nftables || exit
+            [ -e /etc/protocols ] || apt install netbase || :
+            """;
+
     private FirewallScripts() {}
 
     static long trialSeconds() {
@@ -197,7 +206,7 @@ final class FirewallScripts {
     static Optional<Command> installNftables(HostFacts facts) {
         String wait = PackageScript.waitForCloudInit(facts);
         return switch (facts.packageManager()) {
-            case "apt-get" -> Optional.of(AptScript.of(wait + "apt update; apt install nftables"));
+            case "apt-get" -> Optional.of(AptScript.of(wait + APT_INSTALL));
             case "dnf", "yum" -> Optional.of(PackageScript.of(wait + facts.packageManager() + " -y install nftables"));
             case "zypper" -> Optional.of(PackageScript.of(wait + "zypper --non-interactive install nftables"));
             case "apk" -> Optional.of(PackageScript.of(wait + "apk add --update-cache nftables"));
