@@ -112,6 +112,11 @@ public record NodeView(ObjectNode json) {
         return text("/ManagerStatus/Addr");
     }
 
+    /** Returns when the node joined, in RFC 3339. */
+    public String createdAt() {
+        return text("/CreatedAt");
+    }
+
     public String engineVersion() {
         return text("/Description/Engine/EngineVersion");
     }

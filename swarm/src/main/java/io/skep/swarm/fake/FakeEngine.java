@@ -195,10 +195,14 @@ public final class FakeEngine implements Connection {
         labels.get().forEach(description.putObject("Engine").putObject("Labels")::put);
         ObjectNode platform = description.putObject("Platform").put("OS", "linux");
         if (swarms.hasHardware()) {
-            platform.put("Architecture", "x86_64");
+            platform.put("Architecture", machine().stdout().strip());
             description.putObject("Resources").put("NanoCPUs", 4_000_000_000L).put("MemoryBytes", 8L << 30);
         }
         return description;
+    }
+
+    private CommandResult machine() {
+        return answers.getOrDefault("uname -m", new CommandResult(0, "x86_64\n", ""));
     }
 
     /** Returns how far the host's clock is ahead. A negative duration means that it is behind. */
@@ -309,7 +313,7 @@ public final class FakeEngine implements Connection {
             return Optional.of(
                     answers.getOrDefault(line, new CommandResult(0, "1: 00000000:1F0A 00000000:0000 07\n", "")));
         } else if (line.equals("uname -m")) {
-            return Optional.of(answers.getOrDefault(line, new CommandResult(0, "x86_64\n", "")));
+            return Optional.of(machine());
         } else if (line.equals("ip -o addr show")) {
             return Optional.of(new CommandResult(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));
         } else if (command.equals(HostLinks.READ)) {

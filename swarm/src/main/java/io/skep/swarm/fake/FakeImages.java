@@ -35,6 +35,17 @@ public final class FakeImages {
         return List.copyOf(byName.propertyNames());
     }
 
+    /** Adds an image without layers, as {@code docker load} does. */
+    public synchronized void add(String name, String architecture) {
+        byName.putObject(name)
+                .put("Id", "sha256:" + name)
+                .put("Os", "linux")
+                .put("Architecture", architecture)
+                .putArray("RepoTags")
+                .add(name);
+        changeListener.accept(this);
+    }
+
     /** Removes an image, as {@code docker image rm} does. */
     public synchronized void remove(String name) {
         byName.remove(name);

@@ -1,5 +1,6 @@
 package io.skep.swarm.image;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,11 @@ public record Platform(String os, String architecture) {
         return equals(image)
                 || (os.equals(image.os)
                         && Set.of("amd64 386", "arm64 arm").contains(architecture + " " + image.architecture));
+    }
+
+    /** Returns whether a node of this platform is known to run none of an image's platforms without emulation. */
+    public boolean canRunNoneOf(List<Platform> image) {
+        return isKnown() && !image.isEmpty() && image.stream().noneMatch(this::canRun);
     }
 
     /**

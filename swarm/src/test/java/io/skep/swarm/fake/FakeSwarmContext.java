@@ -2,6 +2,7 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.RefreshTarget;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * An in-memory {@link ApplyContext} whose clock advances only during pauses. It records outputs, observed states and
@@ -38,6 +41,8 @@ public class FakeSwarmContext implements ApplyContext {
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
     private final List<Runnable> pauseActions = new ArrayList<>();
     private final TreeMap<String, RegistryCredentials> registryCredentials = new TreeMap<>();
+    private final TreeMap<Address, Entries> plannedSpecs = new TreeMap<>();
+    private final Set<String> preloadedImages = new TreeSet<>();
     private boolean credentialHelperFails;
     private final Ownership ownership;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -75,6 +80,24 @@ public class FakeSwarmContext implements ApplyContext {
     /** Registers an action that runs at every pause, to simulate changes that happen while a step waits. */
     public void onPause(Runnable action) {
         pauseActions.add(action);
+    }
+
+    public void setPlannedSpec(Address address, Entries spec) {
+        plannedSpecs.put(address, spec);
+    }
+
+    @Override
+    public Entries plannedSpec(Address address) {
+        return plannedSpecs.getOrDefault(address, Entries.NONE);
+    }
+
+    public void addPreloadedImage(String image) {
+        preloadedImages.add(image);
+    }
+
+    @Override
+    public PreloadStatus preloadStatus(String image) {
+        return preloadedImages.contains(image) ? PreloadStatus.PRELOADED : PreloadStatus.NOT_PRELOADED;
     }
 
     /** Runs the steps in order and stores their outputs. */

@@ -3,6 +3,7 @@ package io.skep.cli.components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
 import io.skep.cli.preload.BypassedArchives;
+import io.skep.cli.preload.UnsupportedNodes;
 import io.skep.cli.simulation.RoutingConnections;
 import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
@@ -138,6 +139,7 @@ public record Components(
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
         rules.add(new BypassedArchives());
+        rules.add(new UnsupportedNodes());
         rules.add(new HooksBeforeUse());
         rules.add(new ExpiryOutlivesResources());
         rules.add(new ProviderHandovers());
@@ -149,6 +151,7 @@ public record Components(
         surveys.addAll(ProvisionTypes.surveys());
         surveys.addAll(SwarmTypes.surveys());
         surveys.add(BypassedArchives.SURVEY);
+        surveys.add(UnsupportedNodes.SURVEY);
 
         List<Forecast> forecasts = new ArrayList<>(ProvisionTypes.forecasts());
         forecasts.addAll(SwarmTypes.forecasts());

@@ -33,6 +33,7 @@ import io.skep.swarm.network.GossipPort;
 import io.skep.swarm.network.NetworkFit;
 import io.skep.swarm.network.OverlayMtu;
 import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.service.placement.MixedPlatforms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -110,6 +111,9 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         // node during this join, it may have finished before this host's redirects were added, so remove them here.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
             AddressRedirect.removeAll(context.connect(host()));
+        }
+        if (before.isInactive()) {
+            MixedPlatforms.checkJoined(context, address, id, spec);
         }
         return outputs;
     }

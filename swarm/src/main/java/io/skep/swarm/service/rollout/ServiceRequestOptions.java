@@ -15,6 +15,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.service.placement.MissingImage;
+import io.skep.swarm.service.placement.MixedPlatforms;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
@@ -43,6 +44,9 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                 service.image().require().filter(name -> !name.isEmpty()).orElse(currentImage));
         if (image.isBuilt()) {
             return new ServiceRequestOptions(spec, RegistryAuth.NONE);
+        }
+        if (!image.text().equals(currentImage)) {
+            MixedPlatforms.checkPreloaded(context, manager, address, service, image);
         }
         RegistryAuth auth = service.registryAuth().get() ? auth(context, image) : RegistryAuth.NONE;
         if (!service.resolveImage().get().shouldResolveOnApply(image, currentImage)

@@ -1,0 +1,179 @@
+package io.skep.swarm.service.placement;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
+import io.skep.swarm.image.Platform;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warns during an apply of nodes that cannot run a service's image. A plan cannot do that for a machine that does not exist
+ * yet, or for an archive that is not built yet.
+ *
+ * <p>Sends no request unless the engines differ in architecture, and never fails a step. The oldest eligible node of each
+ * platform stands for the others, because a registry limits the rate of lookups.
+ */
+public final class MixedPlatforms {
+    private static final List<String> ARCHITECTURES = List.of("amd64", "arm64", "arm", "ppc64le", "riscv64", "s390x");
+
+    private final ApplyContext context;
+
+    /** The nodes that have joined in this step, and so are not in the state yet, by their IDs. */
+    private final Map<String, Address> joining;
+
+    private MixedPlatforms(ApplyContext context, Map<String, Address> joining) {
+        this.context = context;
+        this.joining = joining;
+    }
+
+    /** Checks the topology's running services against a node that has just joined with this spec. */
+    public static void checkJoined(ApplyContext context, Address node, String nodeId, Entries nodeSpec)
+            throws InterruptedException {
+        new MixedPlatforms(context, Map.of(nodeId, node)).checkServices(nodeId, nodeSpec);
+    }
+
+    /** Checks the image that a service is about to get, if the nodes preload it. */
+    public static void checkPreloaded(
+            ApplyContext context, EngineReader manager, Address address, ServiceSpec service, ImageName image)
+            throws InterruptedException {
+        new MixedPlatforms(context, Map.of()).checkNodes(manager, address, service, image);
+    }
+
+    private void checkServices(String nodeId, Entries nodeSpec) throws InterruptedException {
+        if (!isMixed() || !(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
+            return;
+        }
+        EngineReader manager = reached.engine();
+        try {
+            List<NodeView> nodes = manager.nodes().stream()
+                    .map(node -> node.id().equals(nodeId) ? withSpec(node, nodeSpec) : node)
+                    .toList();
+            for (SwarmService running : SwarmService.list(manager)) {
+                for (Address address : context.findByOutput(Kinds.SERVICE, SwarmService.ID, running.id())) {
+                    ServiceSpec planned = ServiceSpec.of(context.plannedSpec(address));
+                    ImageName image = new ImageName(running.image());
+                    Map<Platform, NodeView> eligible = oldestByPlatform(nodes, planned);
+                    Optional<NodeView> joined = eligible.values().stream()
+                            .filter(node -> node.id().equals(nodeId))
+                            .findFirst();
+                    // The step that gives a service another image checks that image.
+                    if (joined.isPresent() && !image.isBuilt() && keeps(planned, image)) {
+                        List<Platform> supported = isPreloaded(image)
+                                ? loadedPlatforms(image, joined.get(), eligible)
+                                : PlatformCheck.inRegistry(context, manager, image, planned);
+                        warn(address, image, supported, joined.get(), eligible);
+                    }
+                }
+            }
+        } catch (RemoteException _) {
+            // A task that cannot run still shows in the service's status.
+        }
+    }
+
+    private void checkNodes(EngineReader manager, Address address, ServiceSpec service, ImageName image)
+            throws InterruptedException {
+        if (!isMixed() || service.plainImage().isEmpty() || !isPreloaded(image)) {
+            return;
+        }
+        try {
+            Map<Platform, NodeView> eligible = oldestByPlatform(manager.nodes(), service);
+            for (NodeView node : eligible.values()) {
+                warn(address, image, loadedPlatforms(image, node, eligible), node, eligible);
+            }
+        } catch (RemoteException _) {
+            // The rollout reports a task that cannot run.
+        }
+    }
+
+    private boolean isMixed() {
+        return ARCHITECTURES.stream()
+                        .filter(name -> !context.findByOutput(Kinds.ENGINE, "architecture", name)
+                                .isEmpty())
+                        .count()
+                > 1;
+    }
+
+    private boolean isPreloaded(ImageName image) {
+        return context.preloadStatus(image.text()) == PreloadStatus.PRELOADED;
+    }
+
+    private static boolean keeps(ServiceSpec planned, ImageName running) {
+        return planned.plainImage()
+                .map(ImageName::new)
+                .filter(image -> image.equals(running) || image.equals(running.withoutDigest()))
+                .isPresent();
+    }
+
+    /** A later step gives the node its labels. */
+    private static NodeView withSpec(NodeView node, Entries spec) {
+        NodeView copy = new NodeView(node.json().deepCopy());
+        NodeAttributes.putSpec(copy.json(), spec, List.of());
+        return copy;
+    }
+
+    private static Map<Platform, NodeView> oldestByPlatform(List<NodeView> nodes, ServiceSpec service) {
+        Placement placement = Placement.of(service);
+        Map<Platform, NodeView> oldest = new LinkedHashMap<>();
+        nodes.stream()
+                .filter(node -> !node.isDown() && placement.capacityOf(node) > 0)
+                .sorted(Comparator.comparing(NodeView::createdAt))
+                .forEach(node -> oldest.putIfAbsent(Platform.of(node.platform()), node));
+        return oldest;
+    }
+
+    /** Returns the platform of the image on a node, or on one of the others if the node has no such image. */
+    private List<Platform> loadedPlatforms(ImageName image, NodeView node, Map<Platform, NodeView> others)
+            throws RemoteException, InterruptedException {
+        for (NodeView holder :
+                Stream.concat(Stream.of(node), others.values().stream()).toList()) {
+            Optional<Address> address = addressOf(holder);
+            if (address.isPresent()) {
+                Optional<Platform> platform = ImageView.find(HostEngines.reader(context, address.get()), image)
+                        .map(ImageView::platform)
+                        .filter(Platform::isKnown);
+                if (platform.isPresent()) {
+                    return List.of(platform.get());
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private Optional<Address> addressOf(NodeView node) {
+        return Optional.ofNullable(joining.get(node.id()))
+                .or(() -> NodeOutputs.answeringNodeWithId(context, node.id()));
+    }
+
+    private void warn(
+            Address service,
+            ImageName image,
+            List<Platform> supported,
+            NodeView node,
+            Map<Platform, NodeView> eligible) {
+        PlatformCheck check = new PlatformCheck(service, service.toString(), image.withoutDigest(), supported);
+        Platform platform = Platform.of(node.platform());
+        if (platform.canRunNoneOf(supported)) {
+            context.warn(check.warning(
+                    List.of(PlatformCheck.describe(
+                            addressOf(node).map(Address::label).orElseGet(node::displayName), platform)),
+                    !eligible.keySet().stream().allMatch(other -> other.canRunNoneOf(supported))));
+        }
+    }
+}
