@@ -284,6 +284,7 @@ start_name_server() {
 # prepare_area AREA: what only the tests of that area need.
 prepare_area() {
     case $1 in
+    arm) bin/arm-guest-image.sh >/dev/null ;;
     backends | recovery | volumes) ready_s3_server ;;
     services)
         ready_s3_server
