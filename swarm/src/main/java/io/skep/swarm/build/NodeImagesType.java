@@ -138,7 +138,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
 
     static String mismatchHint(Platform built, Platform actual) {
         return "Set platform = \"" + actual + "\" or build_host in the image, or platforms = [\"" + built
-                + "\"] in its services";
+                + "\"] in its services. A global service needs " + Platform.constraintFor(List.of(built)) + " instead";
     }
 
     @Override

@@ -21,6 +21,7 @@ public record Platform(String os, String architecture) {
             "armhf", "arm",
             "i386", "386",
             "i686", "386");
+    private static final Map<String, String> MACHINES = Map.of("arm", "armv7l", "386", "i686");
 
     /**
      * Reads a platform from a document with {@code OS} and {@code Architecture} fields, whose names may also be
@@ -51,6 +52,18 @@ public record Platform(String os, String architecture) {
     /** Returns whether a node of this platform is known to run none of an image's platforms without emulation. */
     public boolean canRunNoneOf(List<Platform> image) {
         return isKnown() && !image.isEmpty() && image.stream().noneMatch(this::canRun);
+    }
+
+    /**
+     * Returns the setting that keeps a global service on the nodes of an image's platforms. A constraint can require only
+     * one architecture, by the kernel's name for it.
+     */
+    public static String constraintFor(List<Platform> image) {
+        List<String> names = image.stream().map(Platform::architecture).toList();
+        String machine = names.contains("amd64")
+                ? "x86_64"
+                : names.contains("arm64") ? "aarch64" : MACHINES.getOrDefault(names.getFirst(), names.getFirst());
+        return "constraints = [\"node.platform.arch==" + machine + "\"]";
     }
 
     /**

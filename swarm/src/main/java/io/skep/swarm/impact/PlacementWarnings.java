@@ -10,9 +10,12 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.swarm.image.Platform;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
@@ -68,10 +71,42 @@ public final class PlacementWarnings implements PlanCheck {
                                         + " nodes' labels, roles, availability and size."));
             }
         }
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+            context.spec(service)
+                    .flatMap(spec -> pendingWarning(swarm, service, ServiceSpec.of(spec)))
+                    .ifPresent(warnings::add);
+        }
         if (swarm.restartsOnlyNode()) {
             bridgeWarning(context).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    /** Warns of a global service that only its {@code platforms} keep off some nodes. */
+    private static Optional<Diagnostic> pendingWarning(PlannedSwarm swarm, Address address, ServiceSpec service) {
+        if (!service.mode().isGlobal()
+                || service.mode().isJob()
+                || service.platforms().known().isEmpty()) {
+            return Optional.empty();
+        }
+        Placement placement = Placement.of(service);
+        List<PlannedNode> excluded = swarm.nodes().stream()
+                .filter(planned -> planned.after()
+                        .filter(node -> node.mayBe("active")
+                                && placement.satisfiesConstraints(node)
+                                && !placement.allowsPlatformOf(node))
+                        .isPresent())
+                .toList();
+        if (excluded.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ServiceWarnings.GLOBAL_TASKS_PENDING
+                .about(
+                        address,
+                        swarm.context().describe(address) + " is global, and only its platforms exclude "
+                                + names(excluded)
+                                + ". Swarm keeps a pending task there, for which each rolling update waits.")
+                .withHint("Set " + Platform.constraintFor(placement.platforms()) + "."));
     }
 
     private static Diagnostic pinnedWarning(ServiceForecast forecast, ServiceImpact impact, String service) {

@@ -144,7 +144,8 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
-                new PlatformCheck(desired.address(), describeResource(), image, resolved.platforms())
+                boolean isGlobal = ServiceSpec.of(desired.spec()).mode().isGlobal();
+                new PlatformCheck(desired.address(), describeResource(), isGlobal, image, resolved.platforms())
                         .check(context, manager, Placement.of(desired.spec())::isEligible)
                         .ifPresent(diagnostics::add);
                 ImageName pinnedImage =

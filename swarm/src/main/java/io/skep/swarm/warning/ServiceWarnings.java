@@ -201,7 +201,16 @@ public final class ServiceWarnings {
             "Some nodes cannot run the image",
             "The image is not built for the platform of some nodes that the service's constraints allow."
                     + " A task fails if the swarm places it there.",
-            "Set `platforms` so that the swarm skips those nodes, or use a multi-platform image.");
+            "Set `platforms` so that the swarm skips those nodes, or use a multi-platform image. In a global service, use a"
+                    + " constraint on `node.platform.arch` instead of `platforms`.");
+
+    public static final WarningType GLOBAL_TASKS_PENDING = WarningType.hazard(
+            Risk.FAILURE,
+            "global-tasks-pending",
+            "A global service's updates will not finish",
+            "Swarm gives a global service a task on each node that meets its constraints, even if `platforms` excludes the"
+                    + " node. That task stays pending, and each rolling update waits for it forever.",
+            "Exclude those nodes with a constraint, such as `node.platform.arch==x86_64` or `node.platform.arch==aarch64`.");
 
     public static final WarningType BUILD_ENGINE_UNREACHABLE = WarningType.hazard(
                     Risk.FAILURE,

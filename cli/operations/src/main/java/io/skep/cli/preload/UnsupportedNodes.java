@@ -76,7 +76,8 @@ public final class UnsupportedNodes implements PlanCheck {
                 .filter(node -> placement.capacityOf(node) > 0)
                 .count();
         ImageName image = new ImageName(service.plainImage().get()).withoutDigest();
-        return Optional.of(new PlatformCheck(address, context.describe(address), image, supported)
+        return Optional.of(new PlatformCheck(
+                        address, context.describe(address), service.mode().isGlobal(), image, supported)
                 .warning(incompatible, allEligible > eligible.size()));
     }
 

@@ -78,7 +78,7 @@ public final class MixedPlatforms {
                         List<Platform> supported = isPreloaded(image)
                                 ? loadedPlatforms(image, joined.get(), eligible)
                                 : PlatformCheck.inRegistry(context, manager, image, planned);
-                        warn(address, image, supported, joined.get(), eligible);
+                        warn(address, planned, image, supported, joined.get(), eligible);
                     }
                 }
             }
@@ -95,7 +95,7 @@ public final class MixedPlatforms {
         try {
             Map<Platform, NodeView> eligible = oldestByPlatform(manager.nodes(), service);
             for (NodeView node : eligible.values()) {
-                warn(address, image, loadedPlatforms(image, node, eligible), node, eligible);
+                warn(address, service, image, loadedPlatforms(image, node, eligible), node, eligible);
             }
         } catch (RemoteException _) {
             // The rollout reports a task that cannot run.
@@ -162,12 +162,14 @@ public final class MixedPlatforms {
     }
 
     private void warn(
-            Address service,
+            Address address,
+            ServiceSpec service,
             ImageName image,
             List<Platform> supported,
             NodeView node,
             Map<Platform, NodeView> eligible) {
-        PlatformCheck check = new PlatformCheck(service, service.toString(), image.withoutDigest(), supported);
+        PlatformCheck check = new PlatformCheck(
+                address, address.toString(), service.mode().isGlobal(), image.withoutDigest(), supported);
         Platform platform = Platform.of(node.platform());
         if (platform.canRunNoneOf(supported)) {
             context.warn(check.warning(

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  * @param service names the service in messages
  * @param supported the platforms that the image's registry or archive has
  */
-public record PlatformCheck(Address address, String service, ImageName image, List<Platform> supported) {
+public record PlatformCheck(
+        Address address, String service, boolean isGlobal, ImageName image, List<Platform> supported) {
     private static final int MAX_NODES = 5;
     private static final String OTHER_IMAGE =
             "Use an image built for these nodes, or set constraints that select other nodes.";
@@ -86,16 +87,20 @@ public record PlatformCheck(Address address, String service, ImageName image, Li
     /**
      * Returns the warning about eligible nodes that cannot run the image.
      *
-     * @param othersCanRun whether the service has other eligible nodes, without which {@code platforms} is no remedy
+     * @param othersCanRun whether the service has other eligible nodes, to which it can be restricted
      */
     public Diagnostic warning(List<String> incompatible, boolean othersCanRun) {
         return ServiceWarnings.IMAGE_PLATFORM_MISMATCH
                 .about(address, detail(incompatible))
                 .withHint(
-                        othersCanRun
-                                ? "Set platforms = [\"" + String.join("\", \"", names())
-                                        + "\"] so that the swarm skips these nodes."
-                                : OTHER_IMAGE);
+                        othersCanRun ? "Set " + restriction() + " so that the swarm skips these nodes." : OTHER_IMAGE);
+    }
+
+    /** With {@code platforms}, a global service would get tasks that stay pending and stall its updates. */
+    private String restriction() {
+        return isGlobal
+                ? Platform.constraintFor(supported)
+                : "platforms = [\"" + String.join("\", \"", names()) + "\"]";
     }
 
     private String detail(List<String> incompatible) {

@@ -56,7 +56,11 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         return switch (Registry.lookUp(manager, image, auth)) {
             case Registry.LookupResult.Resolved(String digest, List<Platform> platforms) -> {
                 checkPlatforms(
-                        manager, context, service, new PlatformCheck(address, address.toString(), image, platforms));
+                        manager,
+                        context,
+                        service,
+                        new PlatformCheck(
+                                address, address.toString(), service.mode().isGlobal(), image, platforms));
                 yield new ServiceRequestOptions(
                         digest.isEmpty()
                                 ? spec

@@ -42,6 +42,7 @@ class ArmServerTest {
     private static final String PASSWORD = "correct-horse";
     private static final String MISMATCH = "image old:1 supports only linux/amd64, but arm is linux/arm64";
     private static final String AMD64_ONLY = "platforms = [\"linux/amd64\"]";
+    private static final String X86_NODES = "constraints = [\"node.platform.arch==x86_64\"]";
 
     private static final String SWARM = """
             skep { name = "mixed" }
@@ -115,9 +116,9 @@ class ArmServerTest {
               preload    = [archive.old.file]
             }
             service "built" {
-              image = image.app.name
-              args  = ["sleep", "1d"]
-              mode  = "global"
+              image    = image.app.name
+              args     = ["sleep", "1d"]
+              replicas = 2
               # built on any platform
             }
             """;
@@ -144,7 +145,7 @@ class ArmServerTest {
         String address = bootGuest();
         topology.append(SERVER.replace("ADDRESS", address));
 
-        assertThat(words(skep.succeed("plan"))).contains("image-platform-mismatch", MISMATCH, AMD64_ONLY);
+        assertThat(words(skep.succeed("plan"))).contains("image-platform-mismatch", MISMATCH, X86_NODES);
         // The engine's packages must not change how nft lists rules that are already loaded, or the next plan sees
         // drift.
         assertThat(apply("-target=firewall.arm")).contains("firewall on arm").doesNotContain("Install Docker Engine");
@@ -163,14 +164,9 @@ class ArmServerTest {
 
         deployWorkload();
 
-        // A global service gets a task for each node, which stays pending on an unsupported platform.
         assertThat(tasks())
                 .containsExactlyInAnyOrder(
-                        "built intel Running",
-                        "built arm Pending",
-                        "preloaded intel Running",
-                        "preloaded arm Pending",
-                        "web arm Running");
+                        "built intel Running", "built intel Running", "preloaded intel Running", "web arm Running");
         assertThat(arm.exec("docker image ls --format '{{.Repository}}'"))
                 .containsExactlyInAnyOrder("busybox-arm", "old");
         assertThat(fetch(address + ":8080")).isEqualTo("aarch64\n");
@@ -182,12 +178,12 @@ class ArmServerTest {
         assertThat(arm.exec("RESTIC_PASSWORD=" + PASSWORD + " restic -q -r /srv/backups dump latest /_data/index.html"))
                 .containsExactly("aarch64");
         assertThat(skep.succeed("plan", "-detailed-exitcode")).doesNotContain("image-platform-mismatch");
-        assertThat(words(skep.run("status").text())).contains("built global 1/1", "preloaded global 1/1");
+        assertThat(words(skep.run("status").text())).contains("built replicated 2/2", "preloaded global 1/1");
     }
 
     /** Follows the plan's advice for the preloaded image, and then for a built one. */
     private void deployWorkload() throws Exception {
-        topology.edit("# preloaded on any platform", AMD64_ONLY);
+        topology.edit("# preloaded on any platform", X86_NODES);
         topology.append(WORKLOAD);
         Path context = Files.createDirectory(topology.directory().resolve("app"));
         Files.writeString(context.resolve("Dockerfile"), "FROM old:1\nLABEL built=yes\n");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.Fleet;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -36,6 +38,25 @@ class ArmNodeTest extends PreloadFixture {
         fleet.edit("constraints = [\"node.platform.arch!=aarch64\"]", "platforms = [\"linux/amd64\"]");
         assertThat(plan(fleet)).doesNotContain(HAZARD);
         assertThat(lookups(fleet)).isEmpty();
+    }
+
+    @Test
+    void a_global_service_is_advised_a_constraint_because_platforms_would_stall_its_updates() throws Exception {
+        String constraint = "constraints = [\"node.platform.arch==x86_64\"]";
+        Fleet fleet = withServer();
+        writeImage("first.tar", "amd64");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        fleet.edit("# no node", WORKER);
+        fleet.edit(IMAGE, IMAGE + "\nmode = \"global\"");
+        assertThat(apply(fleet)).contains(MISMATCH, "Set " + constraint);
+
+        fleet.edit(IMAGE, IMAGE + "\nplatforms = [\"linux/amd64\"]");
+        String stalled = plan(fleet);
+        ExpectedWarnings.assertRaised(ServiceWarnings.GLOBAL_TASKS_PENDING, stalled);
+        assertThat(stalled).contains("only its platforms exclude arm.", "Set " + constraint);
+
+        fleet.edit(IMAGE, IMAGE + "\n" + constraint);
+        assertThat(plan(fleet)).doesNotContain(HAZARD, ServiceWarnings.GLOBAL_TASKS_PENDING.id());
     }
 
     @Test
