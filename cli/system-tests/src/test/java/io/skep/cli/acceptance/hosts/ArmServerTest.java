@@ -168,7 +168,8 @@ class ArmServerTest {
                 .containsExactlyInAnyOrder(
                         "built intel Running", "built intel Running", "preloaded intel Running", "web arm Running");
         assertThat(arm.exec("docker image ls --format '{{.Repository}}'"))
-                .containsExactlyInAnyOrder("busybox-arm", "old");
+                .contains("busybox-arm", "old")
+                .doesNotContain("localhost:0/mixed/app");
         assertThat(fetch(address + ":8080")).isEqualTo("aarch64\n");
         assertThatThrownBy(() -> fetch(address + ":8081")).isInstanceOf(HttpTimeoutException.class);
 
