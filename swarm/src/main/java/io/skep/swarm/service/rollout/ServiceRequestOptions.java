@@ -15,6 +15,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.service.placement.MissingImage;
+import io.skep.swarm.service.placement.MixedPlatforms;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
@@ -44,6 +45,9 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         if (image.isBuilt()) {
             return new ServiceRequestOptions(spec, RegistryAuth.NONE);
         }
+        if (!image.text().equals(currentImage)) {
+            MixedPlatforms.checkPreloaded(context, manager, address, service, image);
+        }
         RegistryAuth auth = service.registryAuth().get() ? auth(context, image) : RegistryAuth.NONE;
         if (!service.resolveImage().get().shouldResolveOnApply(image, currentImage)
                 || usesPreloaded(context, service, image)) {
@@ -52,7 +56,11 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         return switch (Registry.lookUp(manager, image, auth)) {
             case Registry.LookupResult.Resolved(String digest, List<Platform> platforms) -> {
                 checkPlatforms(
-                        manager, context, service, new PlatformCheck(address, address.toString(), image, platforms));
+                        manager,
+                        context,
+                        service,
+                        new PlatformCheck(
+                                address, address.toString(), service.mode().isGlobal(), image, platforms));
                 yield new ServiceRequestOptions(
                         digest.isEmpty()
                                 ? spec
