@@ -113,12 +113,12 @@ record DoctorRun(RefreshedHosts hosts, List<Problem> findings, DoctorView view, 
                 if (topology.resources().containsKey(host.engine())) {
                     boolean isSwarmMember = topology.resources().containsKey(host.node());
                     findings.addAll(EnginePreflight.checkCurrentSettings(name, connection, isSwarmMember));
+                    findings.addAll(WaitingUpdates.check(name, connection));
                 }
                 if (!inspection.engineVersion().isBlank()) {
                     engineHosts.add(host);
                     findings.addAll(checkBridges(context, host, name, links));
                     findings.addAll(ContainerNameServers.check(name, networks));
-                    findings.addAll(WaitingUpdates.check(name, connection));
                     List<LegacyStatus> hostLegacy = LegacyStatus.read(context, host);
                     legacy.addAll(hostLegacy);
                     checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
