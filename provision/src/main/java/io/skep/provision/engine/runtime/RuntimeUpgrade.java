@@ -75,7 +75,9 @@ public final class RuntimeUpgrade {
             CommandResult result = host.runDetached(
                     "upgrade-" + offer.name().replace('.', '-'),
                     isContainerd(offer) ? EngineService.withoutRestart(upgrade) : upgrade);
-            if (!result.isSuccess()) {
+            if (result.isSuccess()) {
+                host.context().progress("note: " + offer.name() + " is now " + version.get());
+            } else {
                 host.context()
                         .warn(EngineWarnings.RUNTIME_NOT_UPGRADED.about(
                                 host.engine(),

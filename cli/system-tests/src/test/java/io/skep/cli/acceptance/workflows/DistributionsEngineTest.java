@@ -68,7 +68,7 @@ class DistributionsEngineTest {
     /** Pushes an image with 20 MB that no other has to a registry on the host, and forgets it. */
     private static final String PUBLISH_IMAGE = """
             set -e
-            apt-get install -qq --yes --no-install-recommends docker-registry > /dev/null
+            NEEDRESTART_SUSPEND=1 apt-get install -qq --yes --no-install-recommends docker-registry > /dev/null
             sed -i '/^auth:/,/path:/d; s/addr: :5000/addr: 127.0.0.1:5000/' /etc/docker/registry/config.yml
             systemctl restart docker-registry
             docker run --name source --network none web:1 sh -c 'head -c 20000000 /dev/urandom > /pulled-layer'
@@ -188,7 +188,14 @@ class DistributionsEngineTest {
         }
 
         commands.observe(announced, "the patches");
-        assertThat(output).containsSubsequence("Drain w1", "Setting up runc", "Drain w2", "Setting up runc", "Drain m");
+        assertThat(output)
+                .containsSubsequence(
+                        "Drain w1",
+                        "runc is now 1.99.0-1",
+                        "Drain w2",
+                        "runc is now 1.99.0-1",
+                        "Drain m",
+                        "overlay traffic flows to and from m");
         for (String host : HOSTS) {
             assertThat(lab.exec(host, "dpkg-query", "-W", "containerd", "runc"))
                     .containsExactly("containerd\t2.99.0-1", "runc\t1.99.0-1");
