@@ -9,6 +9,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineDowntime;
@@ -133,7 +134,12 @@ public record ConfigureEngine(
             return host.outputs(desired);
         }
         apply(host, downtime, change, desired, awaitsRestart);
-        return host.outputs(desired);
+        EngineStatus configured = host.readStatus();
+        // The plan has judged the store of an engine that it could read, but not the one on a new data root.
+        if (movesDataRoot(before, after) || !(context.observed(address) instanceof Observed.Present)) {
+            ImageStore.warnIfNotAsAsked(host, desired, configured);
+        }
+        return host.outputs(desired, configured);
     }
 
     /** Computes the new files, and records the original values of the settings that skep takes over. */
@@ -157,7 +163,7 @@ public record ConfigureEngine(
                 resolved,
                 removedSettings);
         OriginalSettings.record(host, snapshot.reader(), before.daemonJson(), resolved);
-        if (!DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson()).contains("data-root")) {
+        if (!movesDataRoot(before, after)) {
             return after;
         }
         return after.withDaemonJson(ImageStore.chooseForEmptyRoot(
@@ -165,6 +171,11 @@ public record ConfigureEngine(
                 EngineSpec.of(resolved),
                 after.daemonJson(),
                 snapshot.setup().flags(after)));
+    }
+
+    private static boolean movesDataRoot(EngineFiles before, EngineFiles after) {
+        return DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson())
+                .contains("data-root");
     }
 
     /** New files that wait for a restart, while the host has a backup of the previous ones. */

@@ -80,7 +80,7 @@ public final class ImageStore {
         return !spec.isRootless() && !spec.comesFrom(EngineSource.ARCHIVE);
     }
 
-    /** Warns if a new engine has containerd's store by itself. The plan has warned if the topology selects it. */
+    /** Warns if an engine has containerd's store by itself. The plan has warned if the topology selects it. */
     public static void warnIfNotAsAsked(EngineHost host, EngineSpec spec, EngineStatus status) {
         if (chosenIn(spec).isEmpty()) {
             warnings(host.engine(), spec, status).forEach(host.context()::warn);

@@ -186,6 +186,17 @@ class EngineFactsTest {
         assertThat(fleet.runSuccessfully("plan")).contains("On late, containerd's image store ignores storage_opts");
     }
 
+    @Test
+    void the_apply_tells_if_a_running_29_keeps_its_store_on_a_new_data_root() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        addHost(fleet, "engine { labels = {} }");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("labels = {}", "data_root = \"/data/docker\"  storage_opts = [\"overlay2.size=10G\"]");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("not under data_root", "ignores storage_opts");
+    }
+
     private static void addHost(Fleet fleet, String blocks) throws IOException {
         fleet.edit("swarm {}", "swarm {}\nhost \"late\" {\ndriver \"simulated\" {}\n" + blocks + "\n}");
     }
