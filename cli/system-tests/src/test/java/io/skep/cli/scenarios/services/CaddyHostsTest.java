@@ -22,7 +22,7 @@ class CaddyHostsTest extends FleetFixture {
               for_each = { a = "manager", b = "manager", c = "manager", d = "worker", e = "worker" }
               name     = each.key
               driver "simulated" {}
-              engine {}
+              engine { version = "28.5" }
               swarm { role = each.value }
             }
             network "front" {}

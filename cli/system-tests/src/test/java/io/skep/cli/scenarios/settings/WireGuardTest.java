@@ -28,7 +28,7 @@ class WireGuardTest extends FleetFixture {
                 host "node" {
                   for_each = { b = "manager", c = "manager", d = "manager", e = "worker" }
                   driver "simulated" {}
-                  engine {}
+                  engine { version = "28.5" }
                   swarm {
                     role           = each.value
                     advertise_addr = "wg0"
