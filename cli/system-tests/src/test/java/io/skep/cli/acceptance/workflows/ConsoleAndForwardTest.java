@@ -174,7 +174,7 @@ class ConsoleAndForwardTest {
         int port = localPort(forward, 5432);
         awaitDatabase(port);
         // This deletes the shell, nc and cat, which are links to BusyBox.
-        lab.exec("w", "sh", "-c", "docker exec -u 0 $(docker ps -qf name=db) rm /bin/busybox");
+        lab.exec("w", "sh", "-c", "docker exec -u 0 $(docker ps -qf name=^db[.]) rm /bin/busybox");
 
         query(port, "create table bees as select generate_series(1, 3) as id; create sequence arrivals");
         assertThat(query(port, "select id from bees order by id")).isEqualTo("1\n2\n3\n");
