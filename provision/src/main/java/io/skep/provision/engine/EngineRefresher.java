@@ -185,7 +185,10 @@ record EngineRefresher(
         return installer.isEmpty() ? Optional.empty() : Optional.of(PackageOffers.read(host, installer.get()));
     }
 
-    /** Returns whether {@code apt upgrade} would take the engine from its version. A script or the owner decides that for its own. */
+    /**
+     * Returns whether {@code apt upgrade} could change an engine that has a {@code version}. skep does not hold an engine
+     * that comes from a script, or that has {@code source = "none"}.
+     */
     private boolean lacksHold(EngineStatus status) {
         return status.unheld()
                 && !status.installIncomplete()
@@ -266,8 +269,8 @@ record EngineRefresher(
 
     /**
      * Returns the configured or stored version constraint if the engine satisfies it, and otherwise the engine's full
-     * version. The value is absent if any version is acceptable. A package that has left the version of its running
-     * engine counts instead of that engine, if the host can get the version back.
+     * version. The value is absent if any version is acceptable. If the running engine satisfies the constraint
+     * and its package does not, returns the package's version, provided that the source still offers the configured one.
      */
     private Value observedVersion(EngineSurvey.Reading reading) {
         EngineStatus status = reading.status();

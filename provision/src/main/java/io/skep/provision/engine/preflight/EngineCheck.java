@@ -233,10 +233,11 @@ record EngineCheck(
         if (!mayRollBack || new PreviousEngine(host, running, /* wasInSwarm= */ false).isAvailable(known)) {
             return Optional.empty();
         }
-        return Optional.of(Problem.of(
+        return Optional.of(Problem.warning(
                 "rollback",
-                Problem.Subject.ofHost(host.name(), engine.host()),
-                PreviousEngine.unavailable(engine, running)));
+                host.name(),
+                "no package source offers Docker Engine " + running + ", so a failed upgrade cannot be rolled back",
+                "The node would then stay drained. Try the new version on a canary first"));
     }
 
     /**

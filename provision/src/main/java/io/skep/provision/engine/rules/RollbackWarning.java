@@ -3,11 +3,12 @@ package io.skep.provision.engine.rules;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.engine.installer.PackageOffer;
 import io.skep.provision.engine.installer.PackageOffers;
 import io.skep.provision.engine.spec.EngineVersion;
-import io.skep.provision.engine.step.PreviousEngine;
+import io.skep.provision.warning.EngineWarnings;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,9 +38,19 @@ public final class RollbackWarning implements PlanCheck {
                             .filter(offer -> hasDropped(offer, running))
                             .isPresent();
                     return isLost && !planned.spec().allowsVersion(running)
-                            ? Optional.of(PreviousEngine.unavailable(planned.engine(), running))
+                            ? Optional.of(unavailable(planned.engine(), running))
                             : Optional.empty();
                 });
+    }
+
+    private static Diagnostic unavailable(Address engine, String version) {
+        return EngineWarnings.ROLLBACK_UNAVAILABLE
+                .about(
+                        engine,
+                        "The package source of " + engine.label() + " no longer offers Docker Engine " + version
+                                + ". If the upgrade fails, the node stays drained with the new version.")
+                .withHint(
+                        "Try the new version on a canary first, or use source = \"docker\", which keeps old versions.");
     }
 
     /** If the engine is not this source's, the rollback uses the source that it came from. */

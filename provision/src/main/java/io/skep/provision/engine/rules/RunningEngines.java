@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 
 /**
  * Judges the engines that a refresh has read, for {@code status} and {@code doctor}. They get the warnings of a plan that
- * would build this swarm anew. Performs no I/O.
+ * would create this swarm. Performs no I/O.
  */
 public record RunningEngines(State state, RefreshResult refresh) {
 

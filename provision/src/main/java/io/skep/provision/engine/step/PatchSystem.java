@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Upgrades a host's packages other than the engine, including containerd and runc, reboots the host if required, and waits for its engine. The patch
- * level is written to the host last, so an interrupted upgrade is repeated and a completed one is not.
+ * Upgrades all packages of a host but the engine's. It then reboots the host if required, or restarts the engine for a new
+ * containerd. The patch level is written to the host last, so an interrupted upgrade is repeated and a completed one is not.
  *
  * @param newEngine whether the engine is not in the state yet. The plan then neither drains the node nor upgrades
  *     managers one at a time, so a host that is already in a swarm is skipped until the next apply.

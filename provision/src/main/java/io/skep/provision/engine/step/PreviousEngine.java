@@ -2,11 +2,9 @@ package io.skep.provision.engine.step;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -18,7 +16,6 @@ import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.warning.EngineWarnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,17 +98,6 @@ public record PreviousEngine(EngineHost host, String version, boolean wasInSwarm
     /** Returns whether one of the host's sources still has this version, as its package indexes are now. */
     public boolean isAvailable(Entries spec) throws RemoteException, InterruptedException {
         return findOffer(spec).isPresent();
-    }
-
-    /** Returns the warning that an engine cannot be rolled back to a version. */
-    public static Diagnostic unavailable(Address engine, String version) {
-        return EngineWarnings.ROLLBACK_UNAVAILABLE
-                .about(
-                        engine,
-                        "The package source of " + engine.label() + " no longer offers Docker Engine " + version
-                                + ". If the upgrade fails, the node stays drained with the new version.")
-                .withHint(
-                        "Try the new version on a canary first, or use source = \"docker\", which keeps old versions.");
     }
 
     private record Offer(EngineInstaller installer, String exactVersion, String listing) {}

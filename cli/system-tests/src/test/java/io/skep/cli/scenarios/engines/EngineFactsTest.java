@@ -150,6 +150,24 @@ class EngineFactsTest {
     }
 
     @Test
+    void the_preflight_checks_tell_of_a_lost_rollback_that_the_plan_could_not_see() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.world.installEngineByHand("w-0", "27.3.1");
+        fleet.edit(VERSION, "on_failure = \"rollback\"");
+        fleet.world.stopEngine("w-0");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("on_failure", "source = \"docker\"  version = \"28.5\"  on_failure");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("rollback-unavailable");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .containsOnlyOnce("cannot be rolled back")
+                .containsSubsequence(
+                        "w-0: no package source offers Docker Engine 27.3.1",
+                        EngineWarnings.ROLLBACK_UNAVAILABLE.label(),
+                        "Drain w-0");
+    }
+
+    @Test
     void a_new_29_keeps_its_images_under_data_root() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         addHost(fleet, "engine { data_root = \"/data/docker\" }");
