@@ -2,13 +2,14 @@
 # Makes a disk image as clouds offer them, out of Debian's packages: a kernel, systemd, sshd and cloud-init, started by GRUB from a BIOS. The
 # packages of Debian's engine lie in it, so that installing an engine needs no network. Prints the image's file; makes it where it is not there yet.
 # Needs root, mmdebstrap, mke2fs and qemu-img.
-# usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor]     trixie or bookworm; a security module needs trixie (see stand-in.sh)
+# usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor|openstack]     trixie or bookworm; a security module needs trixie (see stand-in.sh)
+#   openstack  cloud-init reads Nova's config drive, and the engine and nftables are installed
 set -euo pipefail
-usage="usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor]"
-suite=${1:?$usage} folder=${2:?$usage} security=${3:-}
+usage="usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor|openstack]"
+suite=${1:?$usage} folder=${2:?$usage} variant=${3:-}
 stand_in=$(dirname "$0")/stand-in.sh
-recipe=$(cat "$0" ${security:+"$stand_in"} | sha256sum | cut -c1-12)
-image=$folder/debian-$suite${security:+-$security}-$recipe.qcow2
+recipe=$(cat "$0" ${variant:+"$stand_in"} | sha256sum | cut -c1-12)
+image=$folder/debian-$suite${variant:+-$variant}-$recipe.qcow2
 if [ -e "$image" ]; then
   echo "$image"
   exit
@@ -35,9 +36,17 @@ packages+=,iproute2,iptables,ca-certificates,kmod,procps,e2fsprogs,curl
 cat > "$work/finish.sh" <<'FINISH'
 set -eu
 rm -f /var/cache/apt/archives/*.deb
-if [ -n "$SECURITY" ]; then
-  sh /root/stand-in.sh "$SECURITY"
-  module="security=$SECURITY quiet no_timer_check systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
+datasource=NoCloud
+if [ "$VARIANT" = openstack ]; then
+  apt-get install -qq --yes --no-install-recommends $ENGINE nftables
+  apt-get clean
+  datasource=ConfigDrive
+  # Open vSwitch's userspace datapath neither completes checksums nor splits large packets.
+  module='apparmor=0 quiet no_timer_check virtio_net.csum=0 virtio_net.gso=0 cryptomgr.notests nowatchdog audit=0'
+  module="$module systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
+elif [ -n "$VARIANT" ]; then
+  sh /root/stand-in.sh "$VARIANT"
+  module="security=$VARIANT quiet no_timer_check systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
 else
   apt-get install -qq --yes --download-only --no-install-recommends $ENGINE
   module=apparmor=0
@@ -51,8 +60,8 @@ echo 'LABEL=system / ext4 defaults 0 0' > /etc/fstab
 echo '127.0.0.1 localhost' > /etc/hosts
 # The test hosts' name server (name-server.sh), which a guest reaches through NAT.
 echo 'nameserver 198.18.53.1' > /etc/resolv.conf
-cat > /etc/cloud/cloud.cfg.d/90-skep.cfg <<'CLOUD'
-datasource_list: [NoCloud, None]
+cat > /etc/cloud/cloud.cfg.d/90-skep.cfg <<CLOUD
+datasource_list: [$datasource, None]
 manage_etc_hosts: true
 locale: false
 CLOUD
@@ -92,12 +101,12 @@ for part in man locale doc; do echo "path-exclude=/usr/share/$part/*"; done > "$
 mmdebstrap --quiet --mode=root --variant=minbase --format=directory --include="$packages" --keyring="$keyring" \
   --skip=cleanup/apt --aptopt="$work/apt.conf" --dpkgopt="$work/dpkg.cfg" \
   --customize-hook="copy-in $work/finish.sh $stand_in /root" \
-  --customize-hook="chroot \"\$1\" env ENGINE='$engine' SECURITY=$security sh /root/finish.sh" \
+  --customize-hook="chroot \"\$1\" env ENGINE='$engine' VARIANT=$variant sh /root/finish.sh" \
   --customize-hook='rm -rf "$1"/root/*.sh "$1"/var/log/* "$1"/tmp/*' \
   "$suite" "$work/system" "deb [signed-by=$keyring] $mirror $suite main" >&2
 : > "$work/system/etc/machine-id"
 # Labelled here, because labelling at the first boot takes an emulated processor many minutes.
-[ "$security" != selinux ] || chroot "$work/system" setfiles -F /etc/selinux/default/contexts/files/file_contexts /
+[ "$variant" != selinux ] || chroot "$work/system" setfiles -F /etc/selinux/default/contexts/files/file_contexts /
 
 # One partition behind the first MiB, in which GRUB lies: its first sector begins the disk, the rest follows at once.
 megabytes=4096
