@@ -318,7 +318,7 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
 
     private Found toFound(Site site, HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
         Optional<JsonNode> firewall = new DropletFirewalls(client(site)).find(DropletTags.of(tag));
-        return toFound(site, site.settings(), droplet)
+        return CloudAccess.requiringFirewall(toFound(site, site.settings(), droplet), firewall.isPresent())
                 .with(
                         CloudId.FIREWALL_ID,
                         firewall.map(own -> own.path("id").asString("")).orElse(""));

@@ -264,8 +264,11 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
     }
 
     private Found toFound(Site site, HostTag tag, JsonNode server) throws RemoteException, InterruptedException {
-        return toFound(site, site.settings(), server)
-                .with(CloudId.FIREWALL_ID, new HetznerResources(project.reportingTo(site), tag).firewallOf(server));
+        String firewall = new HetznerResources(project.reportingTo(site), tag).firewallOf(server);
+        boolean isOpen =
+                firewall.isEmpty() && HetznerSettings.of(site.settings()).publicAddress();
+        return CloudAccess.requiringFirewall(toFound(site, site.settings(), server), !isOpen)
+                .with(CloudId.FIREWALL_ID, firewall);
     }
 
     private static Found toFound(Site site, Entries known, JsonNode server) {

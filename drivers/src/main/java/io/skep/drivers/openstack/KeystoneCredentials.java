@@ -1,8 +1,10 @@
 package io.skep.drivers.openstack;
 
 import io.skep.plans.failure.UserError;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -15,11 +17,13 @@ record KeystoneCredentials(Map<String, String> variables) {
     static final String SETUP_ADVICE =
             "Download openrc.sh from API Access in the cloud's dashboard, then run `. openrc.sh`.";
 
-    /** Returns whether no part of a password or an application credential is set. */
+    /** Returns whether no part of a password, an application credential or a token is set. */
     boolean isEmpty() {
         return Stream.of(
                         "OS_USERNAME",
+                        "OS_USER_ID",
                         "OS_PASSWORD",
+                        "OS_TOKEN",
                         "OS_APPLICATION_CREDENTIAL_ID",
                         "OS_APPLICATION_CREDENTIAL_SECRET")
                 .allMatch(name -> variable(name).isEmpty());
@@ -35,23 +39,39 @@ record KeystoneCredentials(Map<String, String> variables) {
         if (variable("OS_APPLICATION_CREDENTIAL_ID")
                 .or(() -> variable("OS_APPLICATION_CREDENTIAL_SECRET"))
                 .isPresent()) {
-            Map<String, Object> credential = Map.of(
-                    "id", require("OS_APPLICATION_CREDENTIAL_ID"),
-                    "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
             // An application credential is bound to one project, so the request has no scope.
-            return unscopedRequest(
-                    Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));
+            return Map.of("auth", Map.of("identity", identity("application_credential", applicationCredential())));
         }
-        Map<String, Object> user = Map.of(
-                "name", require("OS_USERNAME"),
-                "password", require("OS_PASSWORD"),
-                "domain", domain("OS_USER_DOMAIN"));
-        Map<String, Object> identity = Map.of("methods", new String[] {"password"}, "password", Map.of("user", user));
+        Map<String, Object> identity =
+                variable("OS_PASSWORD").isEmpty() && variable("OS_TOKEN").isPresent()
+                        ? identity("token", Map.of("id", require("OS_TOKEN")))
+                        : identity("password", Map.of("user", userWithPassword()));
         return Map.of("auth", Map.of("identity", identity, "scope", Map.of("project", project())));
     }
 
-    private static Map<String, Object> unscopedRequest(Map<String, Object> identity) {
-        return Map.of("auth", Map.of("identity", identity));
+    private static Map<String, Object> identity(String method, Map<String, Object> proof) {
+        return Map.of("methods", List.of(method), method, proof);
+    }
+
+    private Map<String, Object> applicationCredential() {
+        Optional<String> name = variable("OS_APPLICATION_CREDENTIAL_NAME");
+        if (name.isPresent() && variable("OS_APPLICATION_CREDENTIAL_ID").isEmpty()) {
+            return Map.of("name", name.get(), "user", user(), "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
+        }
+        return Map.of(
+                "id", require("OS_APPLICATION_CREDENTIAL_ID"), "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
+    }
+
+    private Map<String, Object> userWithPassword() {
+        Map<String, Object> user = new TreeMap<>(user());
+        user.put("password", require("OS_PASSWORD"));
+        return user;
+    }
+
+    private Map<String, Object> user() {
+        return variable("OS_USERNAME").isEmpty() && variable("OS_USER_ID").isPresent()
+                ? Map.of("id", require("OS_USER_ID"))
+                : Map.of("name", require("OS_USERNAME"), "domain", domain("OS_USER_DOMAIN"));
     }
 
     private Map<String, Object> project() {
@@ -66,9 +86,13 @@ record KeystoneCredentials(Map<String, String> variables) {
     }
 
     private Map<String, String> domain(String prefix) {
+        return findDomain(prefix).or(() -> findDomain("OS_DOMAIN")).orElse(Map.of("name", "Default"));
+    }
+
+    private Optional<Map<String, String>> findDomain(String prefix) {
         return variable(prefix + "_ID")
                 .map(id -> Map.of("id", id))
-                .orElseGet(() -> Map.of("name", variable(prefix + "_NAME").orElse("Default")));
+                .or(() -> variable(prefix + "_NAME").map(name -> Map.of("name", name)));
     }
 
     /** Returns the endpoint interface to use: {@code public}, {@code internal} or {@code admin}. */

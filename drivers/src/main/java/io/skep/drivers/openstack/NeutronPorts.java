@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Manages the port and the floating IP of a host. skep creates both itself instead of leaving that to Nova, so that it
- * can label them. A port also attaches to only one server, which prevents duplicate hosts.
+ * can label them. A port also attaches to only one server, so a duplicate never runs.
  */
 record NeutronPorts(OpenStackClient client) {
 
@@ -54,6 +54,21 @@ record NeutronPorts(OpenStackClient client) {
             client.put(
                     "/floatingips/" + floatingIp.path("id").asString(""),
                     Map.of("floatingip", Map.of("port_id", portId)));
+        }
+    }
+
+    /** Deletes what a failed attempt with other settings has left. The host must have no server. */
+    void removeOutdated(HostTag tag, String networkId, Optional<String> poolId)
+            throws RemoteException, InterruptedException {
+        Optional<String> oldPool = findFloatingIp(tag)
+                .map(address -> address.path("floating_network_id").asString(""));
+        if (oldPool.isPresent() && !oldPool.equals(poolId)) {
+            removeFloatingIp(tag);
+        }
+        Optional<String> oldNetwork =
+                find(tag).map(port -> port.path("network_id").asString(""));
+        if (oldNetwork.isPresent() && !oldNetwork.get().equals(networkId)) {
+            remove(tag);
         }
     }
 

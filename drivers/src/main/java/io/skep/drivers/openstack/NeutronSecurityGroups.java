@@ -5,8 +5,10 @@ import io.skep.drivers.support.ApiException;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.CloudPorts;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,23 +40,58 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 .asString("");
     }
 
+    /** Returns whether a port is in the group, and the group has rules for the given ports and the swarm ports. */
+    static boolean admits(JsonNode group, JsonNode port, Set<OpenPorts> ports) {
+        boolean isMember = port.path("security_groups").valueStream().anyMatch(group.path("id")::equals);
+        return isMember && missingRules(group, ports).isEmpty();
+    }
+
+    /** Adds the inbound rules that the given ports and the swarm ports lack. */
+    void addRules(Ownership owner, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
+        Optional<JsonNode> group = find(owner);
+        if (group.isPresent()) {
+            addMissingRules(group.get(), desired);
+        }
+    }
+
     /** Updates the inbound rules to allow exactly the given ports and the swarm ports. */
     void syncRules(Ownership owner, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
         Optional<JsonNode> group = find(owner);
         if (group.isEmpty()) {
             return;
         }
-        String id = group.get().path("id").asString("");
-        Set<OpenPorts> missing = new HashSet<>(desired);
-        missing.addAll(OpenPorts.of(CloudAccess.SWARM));
-        for (JsonNode rule : group.get().path("security_group_rules")) {
-            if (rule.path("direction").asString("").equals("ingress") && !missing.remove(parseRule(rule, id))) {
+        Set<OpenPorts> allowed = withSwarmPorts(desired);
+        for (JsonNode rule : inboundRules(group.get())) {
+            if (!allowed.contains(parseRule(rule))) {
                 client.delete("/security-group-rules/" + rule.path("id").asString(""));
             }
         }
-        for (OpenPorts rule : missing) {
-            addRule(id, rule.ports(), rule.source());
+        addMissingRules(group.get(), desired);
+    }
+
+    private void addMissingRules(JsonNode group, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
+        for (OpenPorts rule : missingRules(group, desired)) {
+            addRule(group.path("id").asString(""), rule.ports(), rule.source());
         }
+    }
+
+    private static Set<OpenPorts> missingRules(JsonNode group, Set<OpenPorts> desired) {
+        Set<OpenPorts> missing = withSwarmPorts(desired);
+        inboundRules(group).forEach(rule -> missing.remove(parseRule(rule)));
+        return missing;
+    }
+
+    private static Set<OpenPorts> withSwarmPorts(Set<OpenPorts> ports) {
+        Set<OpenPorts> all = new HashSet<>(OpenPorts.of(CloudAccess.SWARM));
+        ports.forEach(rule -> all.add(comparable(rule.ports(), rule.source())));
+        return all;
+    }
+
+    private static List<JsonNode> inboundRules(JsonNode group) {
+        return group.path("security_group_rules")
+                .valueStream()
+                .filter(rule -> rule.path("direction").asString("").equals("ingress"))
+                .toList();
     }
 
     private void addRule(String groupId, CloudPorts ports, String source) throws RemoteException, InterruptedException {
@@ -80,15 +117,21 @@ record NeutronSecurityGroups(OpenStackClient client) {
         }
     }
 
-    private static OpenPorts parseRule(JsonNode rule, String groupId) {
-        boolean fromMembers = rule.path("remote_group_id").asString("").equals(groupId);
-        String source = fromMembers ? "" : rule.path("remote_ip_prefix").asString("anybody");
+    private static OpenPorts parseRule(JsonNode rule) {
+        boolean fromMembers = rule.path("remote_group_id").equals(rule.path("security_group_id"));
+        // Neutron stores the range of all ports as no range.
+        CloudPorts ports = CloudPorts.of(
+                rule.path("protocol").asString(""),
+                rule.path("port_range_min").asInt(1),
+                rule.path("port_range_max").asInt(65535));
+        return comparable(
+                ports, fromMembers ? "" : rule.path("remote_ip_prefix").asString("anybody"));
+    }
+
+    /** Returns a rule that equals every other spelling of it. Neutron rewrites a source in its own way. */
+    private static OpenPorts comparable(CloudPorts ports, String source) {
         return new OpenPorts(
-                CloudPorts.of(
-                        rule.path("protocol").asString(""),
-                        rule.path("port_range_min").asInt(0),
-                        rule.path("port_range_max").asInt(0)),
-                source);
+                ports, Cidr.parse(source).map(Cidr::toCompressedString).orElse(source));
     }
 
     /** Deletes the group unless a host still uses it. Returns whether the group is gone. */

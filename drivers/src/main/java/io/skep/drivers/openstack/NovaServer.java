@@ -1,12 +1,17 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.ExternalHosts.Status;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** A server as returned by Nova's detailed view. */
 record NovaServer(JsonNode json) {
+    private static final int POWERED_ON = 1;
+    private static final Pattern STOPPING_TASK =
+            Pattern.compile("powering-off|pausing|suspending|shelving.*|(soft-)?deleting");
 
     String id() {
         return json.path("id").asString("");
@@ -21,8 +26,34 @@ record NovaServer(JsonNode json) {
         return json.path("status").asString("");
     }
 
+    /** Returns the task that Nova is carrying out, such as {@code powering-off}. The status changes only at its end. */
+    Optional<String> task() {
+        return Optional.of(json.path("OS-EXT-STS:task_state").asString(""))
+                .filter(task -> !task.isEmpty())
+                .or(() -> Optional.of("building").filter(_ -> status().equals("BUILD")));
+    }
+
+    /** Returns what the server does. It keeps running during a live migration, and while a resize awaits confirmation. */
+    Status condition() {
+        return switch (status()) {
+            case "BUILD", "REBUILD", "REBOOT", "HARD_REBOOT", "RESIZE", "REVERT_RESIZE" -> Status.STARTING;
+            case "ACTIVE", "MIGRATING", "PASSWORD", "VERIFY_RESIZE" -> {
+                if (json.path("OS-EXT-STS:power_state").asInt(POWERED_ON) != POWERED_ON) {
+                    yield Status.STOPPED;
+                }
+                yield task().filter(STOPPING_TASK.asMatchPredicate()).isPresent() ? Status.STOPPING : Status.RUNNING;
+            }
+            case "SHUTOFF", "PAUSED", "SUSPENDED", "SHELVED", "SHELVED_OFFLOADED" -> Status.STOPPED;
+            default -> Status.ERROR;
+        };
+    }
+
     boolean isRunning() {
-        return status().equals("ACTIVE");
+        return condition() == Status.RUNNING;
+    }
+
+    String flavorId() {
+        return json.at("/flavor/id").asString("");
     }
 
     /** Returns whether the server failed before its first launch, in which case it holds no data. */

@@ -1,7 +1,6 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.ExternalHosts.ExternalHost;
-import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl.Power;
@@ -17,6 +16,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,13 +29,21 @@ record NovaServers(OpenStackClient client) {
 
     private static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(300, Duration.ofSeconds(3));
 
-    /** Returns the server whose metadata identifies the host, even if it has been renamed. */
+    /** Returns the host's server. A duplicate that has failed to launch does not hide it. */
     Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
+        return findAll(tag).stream().min(Comparator.comparing(NovaServer::hasFailedToLaunch));
+    }
+
+    /**
+     * Returns the servers whose metadata identifies the host, even if they have been renamed. Nova accepts a repeated
+     * request for the same port, and fails one of the two servers only while it builds them.
+     */
+    List<NovaServer> findAll(HostTag tag) throws RemoteException, InterruptedException {
         Predicate<NovaServer> isHost = server -> server.metadata().identifies(tag);
-        Optional<NovaServer> byName = findByNamePrefix(HostLabels.machineName(tag)).stream()
+        List<NovaServer> byName = findByNamePrefix(HostLabels.machineName(tag)).stream()
                 .filter(isHost)
-                .findFirst();
-        return byName.isPresent() ? byName : listAll().stream().filter(isHost).findFirst();
+                .toList();
+        return byName.isEmpty() ? listAll().stream().filter(isHost).toList() : byName;
     }
 
     /** Throws {@link ForeignHost} if another server has the host's name. */
@@ -90,68 +98,121 @@ record NovaServers(OpenStackClient client) {
                 .asString("");
     }
 
-    /** Merges entries into the server's metadata. */
-    void updateMetadata(NovaServer server, Map<String, String> metadata) throws RemoteException, InterruptedException {
-        if (!server.metadata().entries().entrySet().containsAll(metadata.entrySet())) {
-            client.post("/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
+    /** Merges entries into the server's metadata, and returns the server with them. */
+    NovaServer updateMetadata(NovaServer server, Map<String, String> metadata)
+            throws RemoteException, InterruptedException {
+        if (server.metadata().entries().entrySet().containsAll(metadata.entrySet())) {
+            return server;
         }
+        NovaServer idle = requireIdle(server);
+        if (idle.status().equals("VERIFY_RESIZE")) {
+            throw unusable(idle);
+        }
+        client.post("/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
+        return read(server.id());
     }
 
-    /** Starts a server that is stopped, paused, suspended or shelved. Does nothing in any other state. */
-    void start(NovaServer server) throws RemoteException, InterruptedException {
-        String action = switch (server.status()) {
-            case "SHUTOFF" -> "os-start";
-            case "PAUSED" -> "unpause";
-            case "SUSPENDED" -> "resume";
-            case "SHELVED", "SHELVED_OFFLOADED" -> "unshelve";
-            default -> "";
+    /** Returns the server once it runs. Starts it if it is stopped, paused, suspended or shelved, or has failed. */
+    NovaServer start(NovaServer server) throws RemoteException, InterruptedException {
+        NovaServer idle = server.isRunning() ? server : requireIdle(server);
+        if (idle.isRunning() || idle.hasFailedToLaunch()) {
+            return requireRunning(idle);
+        }
+        Map<String, ?> action = switch (idle.status()) {
+            case "SHUTOFF" -> Collections.singletonMap("os-start", null);
+            case "PAUSED" -> Collections.singletonMap("unpause", null);
+            case "SUSPENDED" -> Collections.singletonMap("resume", null);
+            case "SHELVED", "SHELVED_OFFLOADED" -> Collections.singletonMap("unshelve", null);
+            // Of the actions that Nova allows a member in this state, only this one keeps the disk.
+            case "ERROR" -> Map.of("reboot", Map.of("type", "HARD"));
+            default -> throw unusable(idle);
         };
-        if (!action.isEmpty()) {
-            client.post("/servers/" + server.id() + "/action", Collections.singletonMap(action, null));
+        client.post("/servers/" + idle.id() + "/action", action);
+        return awaitRunning(idle);
+    }
+
+    /** Shuts down a server, unless it is off already, and waits until it is off. */
+    void stop(NovaServer server) throws RemoteException, InterruptedException {
+        if (!requireIdle(server).isRunning()) {
+            return;
+        }
+        client.post("/servers/" + server.id() + "/action", Collections.singletonMap("os-stop", null));
+        if (awaitTaskEnd(server).filter(NovaServer::isRunning).isPresent()) {
+            throw new RemoteException("Server " + server.name() + " did not stop. " + showEvents(server), false);
         }
     }
 
-    /** Shuts down a running server and waits until it is off. */
-    void stop(String name, String id) throws RemoteException, InterruptedException {
-        client.post("/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
-        Backoff backoff = client.channel().waiting().start(STATE_CHANGE);
-        while (findById(id).filter(NovaServer::isRunning).isPresent()) {
-            awaitNext(backoff, name, "shutting down");
-        }
+    private NovaServer awaitRunning(NovaServer server) throws RemoteException, InterruptedException {
+        return requireRunning(awaitTaskEnd(server).orElseThrow(() -> gone(server.id())));
     }
 
-    NovaServer awaitRunning(String name, String id) throws RemoteException, InterruptedException {
+    private NovaServer requireIdle(NovaServer server) throws RemoteException, InterruptedException {
+        return awaitIdle(server).orElseThrow(() -> gone(server.id()));
+    }
+
+    /** Returns the server once it has no task, or empty if that task deleted it. Until then, Nova refuses any change. */
+    Optional<NovaServer> awaitIdle(NovaServer server) throws RemoteException, InterruptedException {
+        return server.task().isEmpty() ? Optional.of(server) : awaitTaskEnd(server);
+    }
+
+    private Optional<NovaServer> awaitTaskEnd(NovaServer server) throws RemoteException, InterruptedException {
         Backoff backoff = client.channel().waiting().start(STATE_CHANGE);
         while (true) {
-            NovaServer server = read(name, id);
-            if (server.isRunning()) {
-                return server;
+            Optional<NovaServer> current = findById(server.id());
+            Optional<String> task = current.flatMap(NovaServer::task);
+            if (task.isEmpty()) {
+                return current;
             }
-            if (server.status().equals("ERROR")) {
-                String message = "Server " + server.name() + " of host " + name + " has failed: " + server.fault()
-                        + " (run `openstack server show " + id + "` for details)";
-                throw server.fault().startsWith(NO_VALID_HOST)
-                        ? new ShortageException(NO_VALID_HOST, server.fault(), message)
-                        : new RemoteException(message, false);
+            if (!backoff.awaitNext()) {
+                throw RemoteException.outcomeUnknown("Server " + server.name() + " is still busy (" + task.get()
+                        + "). Run the command again to continue waiting");
             }
-            awaitNext(backoff, name, server.status());
         }
+    }
+
+    private static NovaServer requireRunning(NovaServer server) throws RemoteException {
+        if (!server.isRunning()) {
+            throw unusable(server);
+        }
+        return server;
+    }
+
+    private static RemoteException unusable(NovaServer server) {
+        String subject = "Server " + server.name();
+        String failed = subject + " has failed: " + server.fault().strip().replaceFirst("\\.$", "") + ". ";
+        if (server.hasFailedToLaunch()) {
+            String message = failed + "The next apply deletes it and creates another";
+            return server.fault().startsWith(NO_VALID_HOST)
+                    ? new ShortageException(NO_VALID_HOST, server.fault(), message)
+                    : new RemoteException(message, false);
+        }
+        String message = switch (server.status()) {
+            case "ERROR" -> failed + "A hard reboot did not help. Ask the cloud's operator, or replace the host";
+            case "RESCUE" -> subject + " is in rescue mode. Run `openstack server unrescue " + server.id() + "`";
+            case "VERIFY_RESIZE" ->
+                subject + " has been resized. Run `openstack server resize confirm " + server.id() + "`";
+            default -> subject + " did not start, and is " + server.status() + ". " + showEvents(server);
+        };
+        return new RemoteException(message, false);
+    }
+
+    private static String showEvents(NovaServer server) {
+        return "Run `openstack server event list " + server.id() + "` for details";
+    }
+
+    private static RemoteException gone(String id) {
+        return new RemoteException("Server " + id + " no longer exists. Run the command again", false);
     }
 
     /** Deletes a server and waits until it is gone, because it holds its port until then. */
-    void delete(String name, String id) throws RemoteException, InterruptedException {
-        client.delete("/servers/" + id);
-        Backoff backoff = client.channel().waiting().start(STATE_CHANGE);
-        while (findById(id).isPresent()) {
-            awaitNext(backoff, name, "being deleted");
-        }
-    }
-
-    private static void awaitNext(Backoff backoff, String name, String state)
-            throws RemoteException, InterruptedException {
-        if (!backoff.awaitNext()) {
-            throw RemoteException.outcomeUnknown("The server of host " + name + " is still " + state
-                    + ". Run the command again to continue waiting");
+    void delete(NovaServer server) throws RemoteException, InterruptedException {
+        client.delete("/servers/" + server.id());
+        Optional<NovaServer> left = awaitTaskEnd(server);
+        if (left.isPresent()) {
+            throw new RemoteException(
+                    "Server " + server.name() + " could not be deleted: "
+                            + left.get().fault() + ". " + showEvents(server),
+                    false);
         }
     }
 
@@ -159,23 +220,22 @@ record NovaServers(OpenStackClient client) {
     Optional<NovaServer> findById(String id) throws RemoteException, InterruptedException {
         return client.find("/servers/" + id)
                 .map(reply -> new NovaServer(reply.path("server")))
-                .filter(server -> !server.status().equals("DELETED"));
+                .filter(server -> !server.status().endsWith("DELETED"));
     }
 
     /** Reads a server that is known to exist, although it may be too new for every read to show it. */
-    private NovaServer read(String name, String id) throws RemoteException, InterruptedException {
+    NovaServer read(String id) throws RemoteException, InterruptedException {
         return client.channel()
                 .waiting()
                 .poll(Waiting.VISIBILITY, () -> findById(id))
-                .orElseThrow(() -> new RemoteException(
-                        "Server " + id + " of host " + name + " no longer exists. Run the command again", false));
+                .orElseThrow(() -> gone(id));
     }
 
     /** Finds a server that another tool created, by its ID alone. */
     Optional<ExternalHost> findExternal(String id) throws RemoteException, InterruptedException {
         return findById(pathSegment(id))
                 .map(server -> new ExternalHost(
-                        status(server), server.floatingAddress().or(server::fixedAddress), server.fixedAddress()));
+                        server.condition(), server.floatingAddress().or(server::fixedAddress), server.fixedAddress()));
     }
 
     void setExternalPower(String id, Power desired) throws RemoteException, InterruptedException {
@@ -184,32 +244,22 @@ record NovaServers(OpenStackClient client) {
                         + ". Run `openstack server list` to see its servers."));
         if (desired == Power.ON) {
             start(server);
-            awaitRunning(server.name(), server.id());
-        } else if (server.isRunning()) {
-            stop(server.name(), server.id());
+        } else {
+            stop(server);
         }
     }
 
     void destroyExternal(String id, Optional<String> keyPair) throws RemoteException, InterruptedException {
-        delete(id, pathSegment(id));
+        Optional<NovaServer> server = findById(pathSegment(id));
+        if (server.isPresent()) {
+            delete(server.get());
+        }
         if (keyPair.isPresent()) {
             client.delete("/os-keypairs/" + pathSegment(keyPair.get()));
         }
     }
 
-    private static Status status(NovaServer server) {
-        return switch (server.status()) {
-            case "BUILD", "REBUILD", "REBOOT", "HARD_REBOOT", "RESIZE", "REVERT_RESIZE" -> Status.STARTING;
-            case "ACTIVE", "MIGRATING", "PASSWORD", "VERIFY_RESIZE" ->
-                server.json().path("OS-EXT-STS:task_state").asString("").equals("powering-off")
-                        ? Status.STOPPING
-                        : Status.RUNNING;
-            case "SHUTOFF", "PAUSED", "SUSPENDED", "SHELVED", "SHELVED_OFFLOADED" -> Status.STOPPED;
-            default -> Status.ERROR;
-        };
-    }
-
-    private static String pathSegment(String text) {
+    static String pathSegment(String text) {
         if (text.isBlank()) {
             throw new UserError("The machine's server ID or key pair name is empty. Check its config.json.");
         }

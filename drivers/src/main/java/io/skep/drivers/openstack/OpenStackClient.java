@@ -4,7 +4,6 @@ import io.skep.drivers.Site;
 import io.skep.drivers.support.ApiException;
 import io.skep.drivers.support.JsonClient;
 import io.skep.drivers.support.JsonClient.Channel;
-import io.skep.drivers.support.ShortageException;
 import io.skep.drivers.support.Waiting;
 import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.http.HttpTransport;
@@ -27,7 +26,6 @@ import tools.jackson.databind.JsonNode;
  *
  * @param keystoneUrl the Keystone URL, with or without {@code /v3}
  * @param session shared by the clients of all services
- * @param service the service's type in the Keystone catalog
  */
 record OpenStackClient(
         String keystoneUrl,
@@ -35,12 +33,25 @@ record OpenStackClient(
         Optional<String> region,
         Channel channel,
         AtomicReference<@Nullable Session> session,
-        String service)
+        Service service)
         implements JsonClient {
-    private static final String COMPUTE = "compute";
-    private static final String NETWORK = "network";
 
-    private static final String QUOTA_EXCEEDED = "Quota exceeded";
+    /** The services that skep calls. */
+    enum Service {
+        COMPUTE("compute", ""),
+        NETWORK("network", "/v2.0"),
+        IMAGE("image", "/v2"),
+        VOLUME("block-storage|volumev3", "");
+
+        private final String type;
+        private final String version;
+
+        /** The type is a pattern for the service's type in the catalog, whose URL may lack the version. */
+        Service(String type, String version) {
+            this.type = type;
+            this.version = version;
+        }
+    }
 
     record Session(String token, JsonNode catalog, JsonNode project) {}
 
@@ -58,7 +69,7 @@ record OpenStackClient(
         // Each operator sets its own limits, so only the cloud's responses tell them.
         RequestBudget budget = RequestBudget.unlimited("the OpenStack cloud", waiting.clock(), waiting.sleeper());
         Channel channel = new Channel("The OpenStack cloud", transport, budget, waiting, _ -> {});
-        return new OpenStackClient(keystoneUrl, credentials, region, channel, new AtomicReference<>(), COMPUTE);
+        return new OpenStackClient(keystoneUrl, credentials, region, channel, new AtomicReference<>(), Service.COMPUTE);
     }
 
     OpenStackClient reportingTo(Site site) {
@@ -67,7 +78,31 @@ record OpenStackClient(
 
     /** Returns a client of Neutron. */
     OpenStackClient neutron() {
-        return new OpenStackClient(keystoneUrl, credentials, region, channel, session, NETWORK);
+        return of(Service.NETWORK);
+    }
+
+    private OpenStackClient of(Service other) {
+        return new OpenStackClient(keystoneUrl, credentials, region, channel, session, other);
+    }
+
+    /** Reads what skep can do without. Returns empty if the cloud lacks the service or the path, or denies the read. */
+    Optional<JsonNode> findIfOffered(Service other, String path) throws RemoteException, InterruptedException {
+        OpenStackClient client = of(other);
+        if (client.findEndpoint(ensureSession(null)).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return client.find(path);
+        } catch (ApiException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    String projectId() throws RemoteException, InterruptedException {
+        return ensureSession(null).project().path("id").asString("");
     }
 
     /** Describes the project that the token is scoped to. */
@@ -82,7 +117,7 @@ record OpenStackClient(
         List<String> regions = ensureSession(null)
                 .catalog()
                 .valueStream()
-                .filter(entry -> entry.path("type").asString("").equals(COMPUTE))
+                .filter(entry -> entry.path("type").asString("").matches(Service.COMPUTE.type))
                 .flatMap(entry -> entry.path("endpoints").valueStream())
                 .map(endpoint -> endpoint.path("region_id").asString(""))
                 .distinct()
@@ -139,38 +174,9 @@ record OpenStackClient(
 
     @Override
     public RemoteException rejection(String requestLine, int status, JsonNode content) {
-        String apiMessage = errorMessage(content);
-        String errorType = content.path("NeutronError").path("type").asString("");
-        if (errorType.equals("OverQuota") || apiMessage.startsWith(QUOTA_EXCEEDED)) {
-            String message = "The OpenStack cloud denied " + requestLine + ": " + apiMessage
-                    + ". Request a larger quota, or destroy resources that you no longer need";
-            return new ShortageException(errorType.isEmpty() ? QUOTA_EXCEEDED : errorType, apiMessage, message);
-        }
-        return new ApiException(
-                status,
-                errorType,
-                switch (status) {
-                    case 401 ->
-                        "The OpenStack cloud rejected the credentials from the environment (OS_*): " + apiMessage;
-                    case 403 -> "The OpenStack cloud denied " + requestLine + ": " + apiMessage;
-                    case 409 -> "The OpenStack cloud rejected " + requestLine + " because of a conflict: " + apiMessage;
-                    case 413, 429 ->
-                        "The OpenStack cloud is rate limiting requests: " + apiMessage
-                                + ". Run the command again later";
-                    default -> "The OpenStack cloud rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
-                });
-    }
-
-    /** Extracts the error message. Each service wraps it in an object with a different name. */
-    private static String errorMessage(JsonNode content) {
-        for (JsonNode wrapper : content) {
-            String line =
-                    wrapper.path("message").asString("").lines().findFirst().orElse("");
-            if (!line.isEmpty()) {
-                return ApiException.abbreviate(line);
-            }
-        }
-        return "no reason given";
+        return requestLine.equals(OpenStackErrors.LOGIN)
+                ? OpenStackErrors.ofLogin(keystoneUrl, status, content)
+                : OpenStackErrors.ofRequest(requestLine, status, content);
     }
 
     /**
@@ -184,7 +190,7 @@ record OpenStackClient(
             if (current == null || current.equals(expired)) {
                 HttpResponse<byte[]> response =
                         sendTo("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
-                JsonNode token = parse(response, "the authentication request").path("token");
+                JsonNode token = parse(response, OpenStackErrors.LOGIN).path("token");
                 String id = response.headers().firstValue("X-Subject-Token").orElse("");
                 current = new Session(id, token.path("catalog"), token.path("project"));
                 session.set(current);
@@ -207,24 +213,26 @@ record OpenStackClient(
     }
 
     private String endpoint(Session current) throws RemoteException {
-        for (JsonNode entry : current.catalog()) {
-            for (JsonNode endpoint : entry.path("endpoints")) {
-                if (entry.path("type").asString("").equals(service)
-                        && endpoint.path("interface").asString("").equals(credentials.endpointInterface())
-                        && region.filter(name ->
-                                        !name.equals(endpoint.path("region_id").asString("")))
-                                .isEmpty()) {
-                    String url = endpoint.path("url").asString("").replaceAll("/+$", "");
-                    return service.equals(NETWORK) && !url.endsWith("/v2.0") ? url + "/v2.0" : url;
-                }
-            }
-        }
-        throw new RemoteException(
-                "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " "
-                        + service + " service"
-                        + region.map(name -> " in region " + name).orElse("")
-                        + ". Run `openstack catalog list` to see its services",
-                false);
+        return findEndpoint(current)
+                .orElseThrow(() -> new RemoteException(
+                        "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " "
+                                + service.type + " service"
+                                + region.map(name -> " in region " + name).orElse("")
+                                + ". Run `openstack catalog list` to see its services",
+                        false));
+    }
+
+    private Optional<String> findEndpoint(Session current) {
+        return current.catalog()
+                .valueStream()
+                .filter(entry -> entry.path("type").asString("").matches(service.type))
+                .flatMap(entry -> entry.path("endpoints").valueStream())
+                .filter(endpoint -> endpoint.path("interface").asString("").equals(credentials.endpointInterface()))
+                .filter(endpoint -> region.isEmpty()
+                        || region.get().equals(endpoint.path("region_id").asString("")))
+                .map(endpoint -> endpoint.path("url").asString("").replaceAll("/+$", ""))
+                .map(url -> url.endsWith(service.version) ? url : url + service.version)
+                .findFirst();
     }
 
     /** Returns the Neutron resources with exactly this description. */

@@ -134,9 +134,9 @@ public final class OpenStackDriver extends CloudDriver implements PowerControl, 
 
     @Override
     public CapacityReport checkCapacity(List<NewMachine> machines) throws RemoteException, InterruptedException {
-        List<String> untestable = new ArrayList<>(List.of(NovaQuota.OPEN_QUESTION));
-        for (List<NewMachine> inRegion : NovaQuota.byRegion(machines)) {
-            new NovaQuota(client(inRegion.getFirst().site())).check(inRegion).ifPresent(untestable::add);
+        List<String> untestable = new ArrayList<>(List.of(ProjectQuota.OPEN_QUESTION));
+        for (List<NewMachine> inRegion : ProjectQuota.byRegion(machines)) {
+            new ProjectQuota(client(inRegion.getFirst().site())).check(inRegion).ifPresent(untestable::add);
         }
         return new CapacityReport(List.of(), untestable);
     }

@@ -13,6 +13,8 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -85,64 +87,71 @@ record OpenStackHosts(
                 new ResourceLookup(client),
                 OpenStackSettings.of(site.settings()),
                 OpenStackSettings.STORED.toMetadata(site.settings()));
-        NovaServer server;
         try {
-            server = ensureRunning(site, tag, request);
+            NovaServer running = ensureRunning(site, tag, request);
+            NovaServer updated = servers.updateMetadata(
+                    running,
+                    request.metadata(tag)
+                            .replacingOpenPortsOf(running.metadata())
+                            .entries());
+            syncSecurityGroup(tag.owner());
+            return toFound(site, tag, updated);
         } catch (ShortageException e) {
             throw request.shortage(e);
         }
-        servers.updateMetadata(
-                server,
-                request.metadata(tag).replacingOpenPortsOf(server.metadata()).entries());
-        syncSecurityGroup(tag.owner());
-        return toFound(site, tag, server);
     }
 
     /** Returns the host's running server, creating or starting it if necessary. */
     private NovaServer ensureRunning(Site site, HostTag tag, ServerRequest request)
             throws RemoteException, InterruptedException {
-        Optional<NovaServer> existing = servers.find(tag);
-        if (existing.filter(NovaServer::hasFailedToLaunch).isPresent()) {
-            servers.delete(tag.name(), existing.get().id());
-            existing = Optional.empty();
-        }
+        Optional<NovaServer> existing = findLaunched(tag);
         if (existing.isPresent() && !loginKey(site).exists()) {
             throw CloudAccess.missingKey(tag, loginKey(site), ", and a server's key can only be set at creation");
         }
-        String portId = ensureNetworking(site, tag, request);
-        String id = existing.isPresent()
-                ? existing.get().id()
-                : client.findOrCreate(
-                        () -> servers.find(tag).map(NovaServer::id),
-                        () -> servers.create(
-                                request.body(tag, portId, loginKey(site).ensure())));
+        String portId = ensureNetworking(site, tag, request, existing.isPresent());
         if (existing.isPresent()) {
-            servers.start(existing.get());
+            return servers.start(existing.get());
         }
-        return servers.awaitRunning(tag.name(), id);
+        String id = client.findOrCreate(
+                () -> servers.find(tag).map(NovaServer::id),
+                () -> servers.create(request.body(tag, portId, loginKey(site).ensure())));
+        return servers.start(servers.read(id));
+    }
+
+    /** Returns the host's server, after any build or deletion has ended. Deletes those that failed to launch. */
+    private Optional<NovaServer> findLaunched(HostTag tag) throws RemoteException, InterruptedException {
+        Optional<NovaServer> launched = Optional.empty();
+        for (NovaServer listed : servers.findAll(tag)) {
+            Optional<NovaServer> server = listed.isRunning() ? Optional.of(listed) : servers.awaitIdle(listed);
+            if (server.filter(NovaServer::hasFailedToLaunch).isPresent()) {
+                servers.delete(listed);
+            } else if (launched.isEmpty()) {
+                launched = server;
+            }
+        }
+        return launched;
     }
 
     void start(HostTag tag) throws RemoteException, InterruptedException {
         Optional<NovaServer> server = servers.find(tag);
         if (server.isPresent()) {
             servers.start(server.get());
-            servers.awaitRunning(tag.name(), server.get().id());
         }
     }
 
     void stop(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.find(tag).filter(NovaServer::isRunning);
+        Optional<NovaServer> server = servers.find(tag);
         if (server.isPresent()) {
-            servers.stop(tag.name(), server.get().id());
+            servers.stop(server.get());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.find(tag);
-        ports.removeFloatingIp(tag);
-        if (server.isPresent()) {
-            servers.delete(tag.name(), server.get().id());
+        // The server goes first, because Nova refuses to delete a locked one, and a released address is lost for good.
+        for (NovaServer server : servers.findAll(tag)) {
+            servers.delete(server);
         }
+        ports.removeFloatingIp(tag);
         ports.remove(tag);
         synchronized (groupLock) {
             if (groups.removeIfUnused(tag.owner())) {
@@ -153,8 +162,11 @@ record OpenStackHosts(
         }
     }
 
-    /** Creates the host's port, and its floating IP if one is configured. Returns the port's ID. */
-    private String ensureNetworking(Site site, HostTag tag, ServerRequest request)
+    /**
+     * Creates the host's port, its rules in the security group, and its floating IP if one is configured, so that a lack
+     * of quota shows before there is a server. Returns the port's ID.
+     */
+    private String ensureNetworking(Site site, HostTag tag, ServerRequest request, boolean hasServer)
             throws RemoteException, InterruptedException {
         ResourceLookup lookup = request.lookup();
         OpenStackSettings settings = request.settings();
@@ -162,17 +174,29 @@ record OpenStackHosts(
         for (String group : settings.securityGroups()) {
             groupIds.add(lookup.findSecurityGroupId(group));
         }
-        String networkId = lookup.findNetworkId(settings.network());
+        // A project may have gained networks since the server took its only one.
+        Optional<JsonNode> attached = hasServer ? ports.find(tag) : Optional.empty();
+        String networkId = attached.isPresent()
+                ? attached.get().path("network_id").asString("")
+                : lookup.findNetworkId(settings.network());
         Optional<String> pool = settings.floatingPool();
+        Optional<String> poolId =
+                pool.isPresent() ? Optional.of(lookup.findFloatingPoolId(pool.get())) : Optional.empty();
+        if (!hasServer) {
+            ports.removeOutdated(tag, networkId, poolId);
+        }
         String portId;
         // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
         synchronized (groupLock) {
             loginKey(site).ensure();
             groupIds.add(groups.ensure(tag.owner()));
             portId = ports.ensure(tag, networkId, groupIds);
+            if (!hasServer) {
+                groups.addRules(tag.owner(), OpenPorts.of(settings.openings()));
+            }
         }
-        if (pool.isPresent()) {
-            ports.ensureFloatingIp(tag, lookup.findFloatingPoolId(pool.get()), portId);
+        if (poolId.isPresent()) {
+            ports.ensureFloatingIp(tag, poolId.get(), portId);
         }
         return portId;
     }
@@ -202,7 +226,11 @@ record OpenStackHosts(
                         .map(hostKey -> configured.sshEndpoint(site, address, stored.user(), loginKey(site), hostKey)));
         JsonNode port = ports.find(tag).orElse(MissingNode.getInstance());
         JsonNode group = groups.find(tag.owner()).orElse(MissingNode.getInstance());
-        return CloudAccess.found(server.id(), endpoint, loginKey(site), server.fixedAddress(), server.settings())
+        Found host = CloudAccess.found(
+                server.id(), endpoint, loginKey(site), server.fixedAddress(), observedSettings(server));
+        boolean hasRules =
+                NeutronSecurityGroups.admits(group, port, server.metadata().openPorts());
+        return CloudAccess.requiringFirewall(host, hasRules)
                 .with(CloudId.INSTANCE_ID, server.id())
                 .with(
                         CloudId.ZONE,
@@ -211,6 +239,20 @@ record OpenStackHosts(
                 .with(CloudId.SUBNET_ID, port.at("/fixed_ips/0/subnet_id").asString(""))
                 .with(CloudId.PORT_ID, port.path("id").asString(""))
                 .with(CloudId.SECURITY_GROUP_ID, group.path("id").asString(""));
+    }
+
+    /** Returns the settings that the server was created with, and its present flavor if it has been resized since. */
+    private Entries observedSettings(NovaServer server) throws RemoteException, InterruptedException {
+        Entries stored = server.settings();
+        Optional<String> flavor = OpenStackSettings.of(stored).flavor();
+        if (flavor.isEmpty() || flavor.get().equals(server.flavorId())) {
+            return stored;
+        }
+        // The operator may have withdrawn the flavor.
+        return client.find("/flavors/" + NovaServers.pathSegment(server.flavorId()))
+                .map(reply -> stored.with(
+                        "flavor", Values.text(reply.at("/flavor/name").asString(""))))
+                .orElse(stored);
     }
 
     private Optional<String> floatingAddress(HostTag tag) throws RemoteException, InterruptedException {

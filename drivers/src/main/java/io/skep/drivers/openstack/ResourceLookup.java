@@ -1,5 +1,6 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.openstack.OpenStackClient.Service;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Resolves the images, flavors, networks and security groups that settings refer to. */
 record ResourceLookup(OpenStackClient client) {
@@ -17,11 +19,20 @@ record ResourceLookup(OpenStackClient client) {
     JsonNode findImage(String nameOrId) throws RemoteException, InterruptedException {
         List<JsonNode> images = client.list("/images/detail?status=ACTIVE", "images");
         Pattern pattern = Pattern.compile("\\Q" + nameOrId.replace("*", "\\E.*\\Q") + "\\E");
-        return images.stream()
+        return withDiskSize(images.stream()
                 .filter(image -> text(image, "id").equals(nameOrId)
                         || pattern.matcher(text(image, "name")).matches())
                 .max(Comparator.comparing(image -> text(image, "created")))
-                .orElseThrow(() -> notFound("image", nameOrId, names(images)));
+                .orElseThrow(() -> notFound("image", nameOrId, names(images))));
+    }
+
+    /** Raises the image's minimum disk to its unpacked size, which only Glance tells. Few uploads state a minimum. */
+    private JsonNode withDiskSize(JsonNode image) throws RemoteException, InterruptedException {
+        long bytes = client.findIfOffered(Service.IMAGE, "/images/" + text(image, "id"))
+                .map(details -> details.path("virtual_size").asLong(0))
+                .orElse(0L);
+        long minimum = Math.max(image.path("minDisk").asLong(0), Math.ceilDiv(bytes, 1 << 30));
+        return ((ObjectNode) image).put("minDisk", minimum);
     }
 
     /** Returns the configured flavor, or the smallest one with enough CPUs and memory that can boot the image. */

@@ -10,6 +10,7 @@ import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * configured.
  */
 record ServerRequest(ResourceLookup lookup, OpenStackSettings settings, Map<String, String> storedSettings) {
+    private static final String QUOTA_ADVICE = "Request a larger quota, or destroy resources that you no longer need.";
 
     /**
      * Returns the body of the request.
@@ -55,17 +57,21 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings, Map<Stri
 
     /** Describes the shortage of capacity or quota that prevented this server from being created. */
     CapacityException shortage(ShortageException error) throws RemoteException, InterruptedException {
+        String region = lookup.client().location();
+        Optional<String> resource = OpenStackErrors.networkResourceOf(error);
+        if (resource.isPresent()) {
+            return error.of(resource.get(), region, QUOTA_ADVICE);
+        }
         String flavor = lookup.findFlavor(settings, lookup.findImage(settings.image()))
                 .path("name")
                 .asString("");
-        String region = lookup.client().location();
         // A quota applies to the project in the whole region, whereas capacity is specific to a zone.
         return error.code().equals(NovaServers.NO_VALID_HOST)
                 ? error.of(
                         flavor,
                         settings.zone().orElse(region),
                         "Choose another zone or flavor, or run `skep apply` again later.")
-                : error.of(flavor, region, "Request a larger quota, or destroy resources that you no longer need.");
+                : error.of(flavor, region, QUOTA_ADVICE);
     }
 
     /** Returns the server's metadata, except for the host key, which is set once at creation. */

@@ -16,6 +16,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
@@ -180,6 +181,16 @@ public interface CloudAccess {
         Optional<String> other =
                 endpoint.flatMap(ssh -> privateAddress.filter(address -> !address.equals(ssh.address())));
         return new Found(id, endpoint.isPresent() && key.exists(), endpoint, other, observed);
+    }
+
+    /** Marks a host as not ready if its cloud firewall has been removed or cut down, so that an apply restores it. */
+    static Found requiringFirewall(Found host, boolean isIntact) {
+        Found marked =
+                new Found(host.id(), host.ready() && isIntact, host.endpoint(), host.privateAddress(), host.settings());
+        for (Map.Entry<CloudId, String> id : host.cloudIds().entrySet()) {
+            marked = marked.with(id.getKey(), id.getValue());
+        }
+        return marked;
     }
 
     /** Returns the error for an existing host whose key is not on this machine. The clause continues the first sentence. */

@@ -25,6 +25,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -201,6 +202,17 @@ class DigitalOceanDriverTest extends PoweredContract {
         assertThat(create(Map.of("ssh_from", Values.texts(List.of("192.0.2.0/24")))))
                 .isEqualTo(host);
         assertThat(cloud.all("firewalls").toString()).contains("192.0.2.0/24").doesNotContain("198.51.100.7");
+    }
+
+    @Test
+    void a_firewall_that_was_removed_by_hand_is_created_again() throws Exception {
+        Found host = create(Map.of());
+        cloud.object("firewalls/" + host.cloudIds().get(CloudId.FIREWALL_ID)).put("tags", List.of());
+
+        assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
+                .map(Found::ready)
+                .contains(false);
+        assertThat(create(Map.of()).ready()).isTrue();
     }
 
     @Test

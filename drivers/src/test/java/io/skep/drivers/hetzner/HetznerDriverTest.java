@@ -257,6 +257,24 @@ class HetznerDriverTest extends PoweredContract {
         assertThat(cloud.all("firewalls")).doesNotContain(earlier);
     }
 
+    @Test
+    void a_firewall_that_was_removed_by_hand_is_applied_again() throws Exception {
+        Found host = driver().create(sites().site(settings()), sites().tag("alpha"));
+        ((ObjectNode) cloud.all("servers").getFirst())
+                .withArray("/public_net/firewalls")
+                .removeAll();
+        ((ObjectNode) cloud.all("firewalls").getFirst())
+                .withArrayProperty("applied_to")
+                .removeAll();
+
+        assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
+                .map(Found::ready)
+                .contains(false);
+        assertThat(driver().create(sites().site(settings()), sites().tag("alpha")))
+                .isEqualTo(host);
+        assertThat(firewallUsers()).containsExactly(1);
+    }
+
     private List<Integer> firewallUsers() {
         return cloud.all("firewalls").stream()
                 .map(firewall -> firewall.path("applied_to").size())

@@ -32,16 +32,13 @@ final class FakeKeystone {
         JsonNode identity = auth.path("identity");
         rejectUnknownFields(body, Set.of("auth"));
         rejectUnknownFields(auth, Set.of("identity", "scope"));
-        rejectUnknownFields(identity, Set.of("methods", "password", "application_credential"));
+        rejectUnknownFields(identity, Set.of("methods", "password", "application_credential", "token"));
         boolean authenticated = switch (identity.path("methods").path(0).asString("")) {
             case "password" -> isValidPassword(identity.path("password")) && isValidScope(auth.path("scope"));
+            case "token" -> tokens.contains(identity.at("/token/id").asString("")) && isValidScope(auth.path("scope"));
             // An application credential is already scoped, so Keystone rejects a request with a scope.
             case "application_credential" ->
-                identity.path("application_credential").path("id").asString("").equals("app1")
-                        && identity.path("application_credential")
-                                .path("secret")
-                                .asString("")
-                                .equals("app-secret")
+                isValidApplicationCredential(identity.path("application_credential"))
                         && auth.path("scope").isMissingNode();
             default -> false;
         };
@@ -64,12 +61,28 @@ final class FakeKeystone {
                                 Map.of("id", "p1", "name", "bees"))));
     }
 
+    private static boolean isValidApplicationCredential(JsonNode credential) {
+        rejectUnknownFields(credential, Set.of("id", "name", "user", "secret"));
+        boolean exists = credential.has("id")
+                ? credential.path("id").asString("").equals("app1")
+                : credential.path("name").asString("").equals("deploy") && isAda(credential.path("user"));
+        if (!exists) {
+            throw Reply.keystoneError(404, "Not Found", "Could not find Application Credential.");
+        }
+        return credential.path("secret").asString("").equals("app-secret");
+    }
+
     private static boolean isValidPassword(JsonNode password) {
         JsonNode user = password.path("user");
+        return isAda(user) && user.path("password").asString("").equals("s3cret-word");
+    }
+
+    private static boolean isAda(JsonNode user) {
         rejectUnknownFields(user, Set.of("id", "name", "password", "domain"));
-        return user.path("name").asString("").equals("ada")
-                && user.path("password").asString("").equals("s3cret-word")
-                && user.path("domain").path("name").asString("").equals("people");
+        return user.has("id")
+                ? user.path("id").asString("").equals("u1")
+                : user.path("name").asString("").equals("ada")
+                        && user.path("domain").path("name").asString("").equals("people");
     }
 
     private static boolean isValidScope(JsonNode scope) {
@@ -94,7 +107,9 @@ final class FakeKeystone {
         return List.of(
                 service("identity", "/v3"),
                 service("compute", "/compute/v2.1"),
-                // Neutron is listed without its version.
+                service("block-storage", "/volume/v3"),
+                // Glance and Neutron are listed without their versions.
+                service("image", "/image"),
                 service("network", "/network"));
     }
 

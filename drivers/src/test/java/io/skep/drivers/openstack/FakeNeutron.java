@@ -2,13 +2,15 @@ package io.skep.drivers.openstack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** Mocks the parts of the Neutron v2.0 API that hosts need, following the Networking API reference. */
+/** Mocks the parts of the Neutron v2.0 API that hosts need, following the Networking API reference and Neutron 26. */
 final class FakeNeutron {
 
     private static final Map<String, Set<String>> ALLOWED_FIELDS = Map.of(
@@ -32,6 +34,12 @@ final class FakeNeutron {
     /** The resource type whose quota is exhausted. */
     String exhaustedKind = "";
 
+    /** The project's quota of floating IPs, or -1 for none. */
+    int maxFloatingIps = -1;
+
+    /** The networks that no router connects to the external one. */
+    final Set<String> unrouted = new TreeSet<>();
+
     private int lastId;
 
     FakeNeutron() {
@@ -50,6 +58,11 @@ final class FakeNeutron {
     }
 
     Reply handle(FakeOpenStackRequest request) {
+        if (request.requestLine().equals("GET /quotas/*/details")) {
+            Map<String, Integer> floatingIps =
+                    Map.of("limit", maxFloatingIps, "used", all("floatingip").size());
+            return Reply.of(200, "quota", Map.of("floatingip", floatingIps));
+        }
         String[] parts = request.requestLine().split(" /", 2);
         String collection = parts[1].replaceAll("/.*", "");
         String kind = collection.replaceAll("s$", "").replace('-', '_');
@@ -95,7 +108,7 @@ final class FakeNeutron {
         switch (kind) {
             case "port" -> require("network", text(resource, "network_id"));
             case "floatingip" -> initFloatingIp(resource);
-            case "security_group_rule" -> rejectDuplicateRule(resource);
+            case "security_group_rule" -> rejectDuplicateRule(normalize(resource));
             default -> {}
         }
         String id = kind.charAt(0) + "" + ++lastId;
@@ -107,11 +120,26 @@ final class FakeNeutron {
 
     private void initFloatingIp(Map<String, Object> resource) {
         require("network", text(resource, "floating_network_id"));
-        require("port", text(resource, "port_id"));
+        if (unrouted.contains(text(require("port", text(resource, "port_id")), "network_id"))) {
+            throw Reply.neutronError(
+                    404, "ExternalGatewayForFloatingIPNotFound", "External network is not reachable from subnet.");
+        }
         if (all("floatingip").stream().anyMatch(each -> Objects.equals(each.get("port_id"), resource.get("port_id")))) {
             throw Reply.neutronError(409, "FloatingIPPortAlreadyAssociated", "The port has a floating IP already");
         }
         resource.put("floating_ip_address", "203.0.113." + ++lastId);
+    }
+
+    /** Neutron stores the range of all ports as no range, and an IPv6 source in lowercase and compressed. */
+    private static Map<String, Object> normalize(Map<String, Object> rule) {
+        if (text(rule, "port_range_min").equals("1")
+                && text(rule, "port_range_max").equals("65535")) {
+            rule.keySet().removeAll(Set.of("port_range_min", "port_range_max"));
+        }
+        rule.computeIfPresent(
+                "remote_ip_prefix",
+                (_, source) -> source.toString().toLowerCase(Locale.ROOT).replace(":0::", "::"));
+        return rule;
     }
 
     private void rejectDuplicateRule(Map<String, Object> resource) {

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Mocks the parts of the Nova 2.1 API that hosts need (servers, flavors and images), following the Compute API
- * reference.
+ * reference and the behavior of Nova 31. An action only sets a server's task, which ends at the second read.
  */
 final class FakeNova {
 
@@ -36,13 +36,33 @@ final class FakeNova {
     private static final Map<String, Integer> CORES_BY_FLAVOR = Map.of("1", 8, "2", 1, "3", 2);
     private static final String NO_HOST = "No valid host was found. There are not enough hosts available.";
 
+    private static final String TASK = "OS-EXT-STS:task_state";
+    private static final List<Map<String, Object>> FLAVORS = List.of(
+            flavor("1", "large", 8, 16384, 40), flavor("2", "tiny", 1, 512, 10), flavor("3", "small", 2, 2048, 20));
+
+    /** What an action needs a server's status to be, the task that it starts, and the status after that task. */
+    private record Transition(Set<String> from, String task, String to) {}
+
+    private static final Map<String, Transition> ACTIONS = Map.of(
+            "os-stop", new Transition(Set.of("ACTIVE", "ERROR"), "powering-off", "SHUTOFF"),
+            "os-start", new Transition(Set.of("SHUTOFF"), "powering-on", "ACTIVE"),
+            "unpause", new Transition(Set.of("PAUSED"), "unpausing", "ACTIVE"),
+            "resume", new Transition(Set.of("SUSPENDED"), "resuming", "ACTIVE"),
+            "reboot", new Transition(Set.of("ACTIVE", "SHUTOFF", "ERROR"), "rebooting_hard", "ACTIVE"));
+
     final Map<String, Map<String, Object>> servers = new TreeMap<>();
     final List<JsonNode> createRequests = new ArrayList<>();
     private final FakeNeutron neutron;
     private final InjectedFaults faults;
     private final Map<String, Integer> coresByServer = new TreeMap<>();
     private final Map<String, Integer> readCounts = new TreeMap<>();
+    private final Map<String, String> statusAfterTask = new TreeMap<>();
     String fault = "";
+
+    /** Whether actions end without an effect, as they do on a broken hypervisor. */
+    boolean actionsFail;
+
+    final Set<String> locked = new TreeSet<>();
 
     /** The project's quota of cores, or -1 for none. */
     int maxCores = -1;
@@ -78,14 +98,13 @@ final class FakeNova {
                                 .map(zone -> Map.of("zoneName", zone, "zoneState", Map.of("available", true)))
                                 .toList());
             case "GET /limits" -> Reply.of(200, "limits", Map.of("rate", List.of(), "absolute", absoluteLimits()));
-            case "GET /flavors/detail" ->
-                Reply.of(
-                        200,
-                        "flavors",
-                        List.of(
-                                flavor("1", "large", 8, 16384),
-                                flavor("2", "tiny", 1, 512),
-                                flavor("3", "small", 2, 2048)));
+            case "GET /flavors/detail" -> Reply.of(200, "flavors", FLAVORS);
+            case "GET /flavors/*" ->
+                FLAVORS.stream()
+                        .filter(flavor -> request.id().equals(flavor.get("id")))
+                        .map(flavor -> Reply.of(200, "flavor", flavor))
+                        .findFirst()
+                        .orElseThrow(() -> Reply.novaError(404, "itemNotFound", "Flavor could not be found."));
             case "GET /images/detail" ->
                 Reply.of(
                         200,
@@ -150,19 +169,41 @@ final class FakeNova {
                         List.of(Map.of("rel", "next", "href", next))));
     }
 
-    /** Returns a server. A build or a deletion completes only on every second read. */
+    /** Starts a task, as an action by another client does. */
+    void startTask(String id, String task, String resultingStatus) {
+        server(id).put(TASK, task);
+        statusAfterTask.put(id, resultingStatus);
+        readCounts.remove(id);
+    }
+
     private Map<String, Object> read(String id) {
         Map<String, Object> server = server(id);
-        if (readCounts.merge(id, 1, Integer::sum) % 2 == 0) {
-            if (Objects.equals(server.get("status"), "BUILD")) {
-                server.put("status", "ACTIVE");
-                server.put("OS-SRV-USG:launched_at", "2026-12-01T10:00:00.000000");
-            } else if (Objects.equals(server.get("OS-EXT-STS:task_state"), "deleting")) {
-                servers.remove(id);
-                neutron.detachPorts(id);
-            }
+        if (server.containsKey(TASK) && readCounts.merge(id, 1, Integer::sum) % 2 == 0) {
+            endTask(id, server);
         }
-        return server;
+        return server(id);
+    }
+
+    private void endTask(String id, Map<String, Object> server) {
+        server.remove(TASK);
+        String status = Objects.requireNonNull(statusAfterTask.remove(id));
+        server.put("status", status);
+        if (status.equals("ACTIVE")) {
+            server.put("OS-SRV-USG:launched_at", "2026-12-01T10:00:00.000000");
+        } else if (status.equals("DELETED")) {
+            servers.remove(id);
+            neutron.detachPorts(id);
+        }
+    }
+
+    private void requireState(String id, String action, Set<String> statuses) {
+        Map<String, Object> server = server(id);
+        if (server.containsKey(TASK) || !statuses.contains(String.valueOf(server.get("status")))) {
+            String state =
+                    server.containsKey(TASK) ? "task_state " + server.get(TASK) : "vm_state " + server.get("status");
+            throw Reply.novaError(
+                    409, "conflictingRequest", "Cannot '" + action + "' instance " + id + " while it is in " + state);
+        }
     }
 
     private Reply create(JsonNode server) {
@@ -198,7 +239,9 @@ final class FakeNova {
                 "name",
                 server.path("name").asString(),
                 "status",
-                failure.isEmpty() ? "BUILD" : "ERROR",
+                "BUILD",
+                "flavor",
+                Map.of("id", server.path("flavorRef").asString("")),
                 "metadata",
                 metadata,
                 "addresses",
@@ -210,11 +253,15 @@ final class FakeNova {
         }
         servers.put(id, stored);
         coresByServer.put(id, cores);
+        startTask(id, "spawning", failure.isEmpty() ? "ACTIVE" : "ERROR");
         return Reply.of(202, "server", Map.of("id", id, "adminPass", "never-shown", "links", List.of()));
     }
 
     private Reply delete(String id) {
-        server(id).put("OS-EXT-STS:task_state", "deleting");
+        if (locked.contains(id)) {
+            throw Reply.novaError(409, "conflictingRequest", "Instance " + id + " is locked");
+        }
+        startTask(id, "deleting", "DELETED");
         return Reply.empty(204);
     }
 
@@ -232,6 +279,7 @@ final class FakeNova {
 
     @SuppressWarnings("unchecked") // create() stores a map here
     private Reply updateMetadata(String id, JsonNode metadata) {
+        requireState(id, "update metadata", Set.of("ACTIVE", "PAUSED", "SUSPENDED", "SHUTOFF"));
         Map<String, Object> merged =
                 (Map<String, Object>) Objects.requireNonNull(server(id).get("metadata"));
         merged.putAll(toStringMap(metadata));
@@ -240,21 +288,17 @@ final class FakeNova {
 
     private Reply runAction(String id, JsonNode action) {
         String actionName = action.properties().iterator().next().getKey();
-        String requiredStatus = Map.of(
-                        "os-stop", "ACTIVE", "os-start", "SHUTOFF", "unpause", "PAUSED", "resume", "SUSPENDED")
-                .get(actionName);
-        if (!Objects.equals(server(id).get("status"), requiredStatus)) {
-            throw Reply.novaError(409, "conflictingRequest", "Cannot '" + actionName + "' instance " + id + " now");
-        }
-        server(id).put("status", actionName.equals("os-stop") ? "SHUTOFF" : "ACTIVE");
+        Transition transition = Objects.requireNonNull(ACTIONS.get(actionName));
+        requireState(id, actionName, transition.from());
+        startTask(id, transition.task(), actionsFail ? String.valueOf(server(id).get("status")) : transition.to());
         if (faults.changesAddressOnStart() && actionName.equals("os-start")) {
             neutron.setFloatingAddress(id, "192.0.2." + ++lastId);
         }
         return Reply.empty(202);
     }
 
-    private static Map<String, Object> flavor(String id, String name, int cpus, int memory) {
-        return Map.of("id", id, "name", name, "vcpus", cpus, "ram", memory, "disk", 10);
+    private static Map<String, Object> flavor(String id, String name, int cpus, int memory, int disk) {
+        return Map.of("id", id, "name", name, "vcpus", cpus, "ram", memory, "disk", disk);
     }
 
     private static Map<String, Object> image(String id, String name, String createdAt) {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** An in-process HTTP mock of an OpenStack cloud. It rejects anything outside the published API references. */
@@ -35,6 +36,9 @@ public final class FakeOpenStack implements MockCloud {
     /** The request line that the cloud's policy forbids. */
     volatile String forbidden = "";
 
+    /** The unpacked size of every image, which Glance reports and Nova does not. */
+    volatile long imageBytes = 3L << 30;
+
     private volatile Optional<Guests> guests = Optional.empty();
     private final Map<String, String> guestNames = new ConcurrentHashMap<>();
 
@@ -43,9 +47,23 @@ public final class FakeOpenStack implements MockCloud {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         keystone = new FakeKeystone(url());
         server.createContext("/v3/auth/tokens", this::login);
-        server.createContext("/compute/v2.1", exchange -> serve(exchange, "/compute/v2.1"));
-        server.createContext("/network/v2.0", exchange -> serve(exchange, "/network/v2.0"));
+        Map.<String, Function<FakeOpenStackRequest, Reply>>of(
+                        "/compute/v2.1",
+                        nova::handle,
+                        "/network/v2.0",
+                        neutron::handle,
+                        "/image/v2",
+                        _ -> new Reply(200, Map.of("virtual_size", imageBytes)),
+                        "/volume/v3",
+                        _ -> volumeLimits())
+                .forEach((prefix, service) ->
+                        server.createContext(prefix, exchange -> serve(exchange, prefix, service)));
         server.start();
+    }
+
+    private Reply volumeLimits() {
+        return Reply.of(
+                200, "limits", Map.of("absolute", Map.of("maxTotalVolumeGigabytes", 100, "totalGigabytesUsed", 0)));
     }
 
     String url() {
@@ -112,7 +130,8 @@ public final class FakeOpenStack implements MockCloud {
         return Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", type);
     }
 
-    private void serve(HttpExchange exchange, String prefix) throws IOException {
+    private void serve(HttpExchange exchange, String prefix, Function<FakeOpenStackRequest, Reply> service)
+            throws IOException {
         String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Auth-Token"))
                 .orElse("");
         FakeOpenStackRequest request = FakeOpenStackRequest.read(exchange, prefix);
@@ -131,8 +150,7 @@ public final class FakeOpenStack implements MockCloud {
                 if (request.requestLine().equals(forbidden)) {
                     throw Reply.novaError(403, "forbidden", "Policy doesn't allow this to be performed.");
                 }
-                reply = faults.distort(
-                        request, prefix.startsWith("/network") ? neutron.handle(request) : nova.handle(request));
+                reply = faults.distort(request, service.apply(request));
                 drop = !request.method().equals("GET") && faults.losesResponse();
             } catch (Reply.ApiError e) {
                 reply = e.reply;

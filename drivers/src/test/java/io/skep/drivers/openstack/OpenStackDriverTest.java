@@ -138,8 +138,13 @@ class OpenStackDriverTest extends PoweredContract {
     void creates_resources_in_order_and_knows_the_host_key_in_advance() throws Exception {
         Found host = create("alpha", Map.of());
 
-        assertThat(mutatingRequests().subList(0, 4))
-                .containsExactly("POST /security-groups", "POST /ports", "POST /floatingips", "POST /servers");
+        assertThat(mutatingRequests().stream().distinct())
+                .containsExactly(
+                        "POST /security-groups",
+                        "POST /ports",
+                        "POST /security-group-rules",
+                        "POST /floatingips",
+                        "POST /servers");
         JsonNode request = cloud.nova.createRequests.getFirst();
         assertThat(request.path("imageRef").asString()).isEqualTo("i2");
         assertThat(request.path("flavorRef").asString()).isEqualTo("2");
@@ -336,7 +341,7 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.neutron.exhaustedKind = "floatingip";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(CapacityException.class)
-                .hasMessage("No tiny is available in north (OverQuota)");
+                .hasMessage("No floating IP is available in north (OverQuota)");
     }
 
     @Test

@@ -47,10 +47,7 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         contents.addAll(siteContents(stack, topology));
         contents.addAll(dataContents(topology));
         List<String> tasks = new ArrayList<>();
-        if (firstHost.isInCloud()) {
-            tasks.add(
-                    "Check the location in the driver blocks, and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
-        }
+        firstHost.driver().flatMap(StarterDriver::setupTask).ifPresent(tasks::add);
         firstHost.quotaWarning(hosts.size()).ifPresent(tasks::add);
         tasks.addAll(copyTasks(topology));
         tasks.addAll(edgeTasks(stack, topology.edgeHost()));

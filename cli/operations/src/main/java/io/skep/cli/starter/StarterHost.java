@@ -70,8 +70,9 @@ public final class StarterHost {
         return machine.map(InventoryHost::address);
     }
 
-    boolean isInCloud() {
-        return driver.filter(StarterDriver::isCloud).isPresent();
+    /** Returns the driver that creates the host, or empty if the host exists. */
+    Optional<StarterDriver> driver() {
+        return driver;
     }
 
     /** Returns what to do if this many hosts like this one exceed the quota of a new account. */

@@ -65,14 +65,7 @@ final class StarterTopology {
     String text() {
         List<String> blocks = new ArrayList<>();
         blocks.add(heading());
-        if (hosts.getFirst().isInCloud()) {
-            blocks.add("""
-                    variable "ssh_from" {
-                    type = list(string)
-                    description = "The CIDR ranges that may connect over SSH. curl https://checkip.amazonaws.com prints your address."
-                    }
-                    """);
-        }
+        hosts.getFirst().driver().map(StarterDriver::variables).ifPresent(blocks::addAll);
         blocks.add("# A firewall admits SSH, the swarm's own traffic and the ports that it lists.\n"
                 + host(hosts.getFirst()));
         hosts.stream().skip(1).map(this::host).forEach(blocks::add);

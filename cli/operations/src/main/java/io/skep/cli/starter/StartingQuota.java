@@ -21,6 +21,8 @@ record StartingQuota(int limit, int perHost, String unit, String page) {
                 Optional.of(new StartingQuota(
                         4, 1, "external addresses in a region", "Quotas in the Google Cloud console"));
             case HETZNER -> Optional.of(new StartingQuota(5, 1, "servers", "Limits in the Hetzner Console"));
+            case OPENSTACK ->
+                Optional.of(new StartingQuota(10, 1, "instances", "Compute, Overview in the cloud's dashboard"));
             case LAB, SIMULATED -> Optional.empty();
         };
     }

@@ -251,7 +251,7 @@ class InitComposeTest extends CommandFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"aws", "digitalocean", "hetzner", "lab"})
+    @ValueSource(strings = {"aws", "digitalocean", "hetzner", "openstack", "lab"})
     void the_hosts_of_a_driver_are_valid(String driver) throws IOException {
         writeShop();
         skep = skep.with(Map.of("SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]"));

@@ -40,12 +40,7 @@ enum JcloudsProvider {
                         "AZURE_TENANT_ID",
                         "azurecompute-arm.subscriptionId",
                         "AZURE_SUBSCRIPTION_ID");
-            case OPENSTACK ->
-                Map.of(
-                        "jclouds.keystone.scope",
-                        "OS_PROJECT_NAME",
-                        "jclouds.keystone.project-domain-name",
-                        "OS_PROJECT_DOMAIN_NAME");
+            case OPENSTACK -> Map.of("jclouds.keystone.scope", "OS_PROJECT_NAME");
             case CLOUDSTACK, RACKSPACE -> Map.of();
         };
     }
@@ -71,7 +66,7 @@ enum JcloudsProvider {
     boolean hasCredentials(Map<String, String> environment) {
         List<String> variables = new ArrayList<>(propertyVariables().values());
         variables.addAll(List.of(identityVariable, credentialVariable, endpointVariable));
-        variables.removeIf(variable -> variable.isEmpty() || variable.equals("OS_PROJECT_DOMAIN_NAME"));
+        variables.removeIf(String::isEmpty);
         return variables.stream()
                 .noneMatch(variable -> environment.getOrDefault(variable, "").isBlank());
     }
@@ -134,15 +129,24 @@ enum JcloudsProvider {
             overrides.setProperty("jclouds.keystone.version", "3");
             overrides.setProperty(
                     "jclouds.keystone.scope", "project:" + requireVariable(environment, "OS_PROJECT_NAME"));
+            setProjectDomain(environment, overrides);
         }
         return overrides;
     }
 
+    /** The dashboard's openrc.sh gives the project's domain by its ID. */
+    private static void setProjectDomain(Map<String, String> environment, Properties overrides) {
+        String name = environment.getOrDefault("OS_PROJECT_DOMAIN_NAME", "");
+        String id = environment.getOrDefault("OS_PROJECT_DOMAIN_ID", "");
+        if (name.isBlank() && !id.isBlank()) {
+            overrides.setProperty("jclouds.keystone.project-domain-id", id);
+        } else {
+            overrides.setProperty("jclouds.keystone.project-domain-name", name.isBlank() ? "Default" : name);
+        }
+    }
+
     private String requireVariable(Map<String, String> environment, String variable) {
         String value = environment.getOrDefault(variable, "");
-        if (value.isBlank() && variable.equals("OS_PROJECT_DOMAIN_NAME")) {
-            return "Default";
-        }
         if (value.isBlank()) {
             throw new UserError("Environment variable " + variable + " is not set. Provider " + id
                     + " of the jclouds driver requires it. Run `export " + variable + "=...`.");

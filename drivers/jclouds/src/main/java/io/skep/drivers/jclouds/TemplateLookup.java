@@ -18,6 +18,7 @@ import org.jclouds.compute.domain.Image;
 import org.jclouds.compute.domain.Template;
 import org.jclouds.compute.domain.TemplateBuilder;
 import org.jclouds.compute.options.TemplateOptions;
+import org.jclouds.compute.util.ComputeServiceUtils;
 import org.jclouds.domain.Location;
 
 /** Resolves a host's region, image and hardware with read-only requests. A wrong value is a {@link UserError}. */
@@ -39,6 +40,11 @@ record TemplateLookup(ComputeService service, JcloudsSettings settings) {
             }
             return template.hardwareId(hardware.get().getId()).build();
         }
+        // Nova lets only administrators boot an image on a flavor without a disk.
+        if (NovaCalls.of(service).isPresent()
+                && service.listHardwareProfiles().stream().anyMatch(this::isLargeEnoughWithDisk)) {
+            template.minDisk(1);
+        }
         try {
             return template.smallest()
                     .minCores(settings.cpus())
@@ -50,6 +56,12 @@ record TemplateLookup(ComputeService service, JcloudsSettings settings) {
                             + "\". Lower cpus or memory, or set hardware.",
                     e);
         }
+    }
+
+    private boolean isLargeEnoughWithDisk(Hardware hardware) {
+        return ComputeServiceUtils.getSpace(hardware) >= 1
+                && ComputeServiceUtils.getCores(hardware) >= settings.cpus()
+                && hardware.getRam() >= settings.memoryInMegabytes();
     }
 
     /** Checks the settings that do not depend on the image. */

@@ -31,6 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * are handled one at a time.
  */
 public final class FakeNovaServer implements MockCloud {
+    static final String TASK = "OS-EXT-STS:task_state";
+
     private static final JsonMapper JSON = new JsonMapper();
     private static final String TIMESTAMP = "2026-12-01T10:00:00Z";
     private static final Set<String> SERVER_FIELDS =
@@ -49,6 +51,7 @@ public final class FakeNovaServer implements MockCloud {
 
     private static final String FLAVORS = """
             {"flavors": [{"id": "1", "name": "small", "vcpus": 1, "ram": 2048, "disk": 10, "links": []},
+                         {"id": "15", "name": "diskless", "vcpus": 1, "ram": 1024, "disk": 0, "links": []},
                          {"id": "2", "name": "large", "vcpus": 4, "ram": 8192, "disk": 40, "links": []},
                          {"id": "3", "name": "large-gpu", "vcpus": 4, "ram": 8192, "disk": 40, "links": []}]}
             """;
@@ -247,6 +250,9 @@ public final class FakeNovaServer implements MockCloud {
                         .anyMatch(value -> value.asString().length() > 255)) {
             return Reply.fault(400, "badRequest", "Invalid input: too long");
         }
+        if (request.path("flavorRef").asString("").equals("15")) {
+            return Reply.fault(403, "forbidden", "Only volume-backed servers are allowed for flavors with zero disk.");
+        }
         if (faults.isOverQuota()) {
             return Reply.fault(
                     403, "forbidden", "Quota exceeded for instances: Requested 1, but already used 10 of 10 instances");
@@ -290,7 +296,14 @@ public final class FakeNovaServer implements MockCloud {
             return Reply.fault(404, "itemNotFound", id + " could not be found.");
         }
         return switch (requestLine.replace(id, "*")) {
-            case "GET /servers/*" -> Reply.of(200, "server", server);
+            case "GET /servers/*" -> {
+                Reply reply = Reply.of(200, "server", server);
+                // A start that is under way ends after it has been seen.
+                if (server.remove(TASK) != null) {
+                    server.put("status", "ACTIVE");
+                }
+                yield reply;
+            }
             case "DELETE /servers/*" -> {
                 servers.remove(id);
                 if (server.has("guest")) {
@@ -304,8 +317,9 @@ public final class FakeNovaServer implements MockCloud {
     }
 
     private static Reply runAction(ObjectNode server, String action) {
-        if (!Set.of("os-start SHUTOFF", "resume SUSPENDED")
-                .contains(action + " " + server.path("status").asString())) {
+        if (server.has(TASK)
+                || !Set.of("os-start SHUTOFF", "resume SUSPENDED", "unpause PAUSED")
+                        .contains(action + " " + server.path("status").asString())) {
             return Reply.fault(409, "conflictingRequest", "Cannot '" + action + "' the instance now");
         }
         server.put("status", "ACTIVE");

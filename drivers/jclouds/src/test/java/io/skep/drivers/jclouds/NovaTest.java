@@ -104,6 +104,37 @@ class NovaTest extends DriverContract {
     }
 
     @Test
+    void the_default_hardware_has_a_disk() throws Exception {
+        Map<String, Value> smallest = new TreeMap<>(settings());
+        smallest.remove("cpus");
+
+        driver().create(sites().site(smallest), sites().tag("alpha"));
+
+        assertThat(nova.createRequests.getFirst().path("flavorRef").asString()).isEqualTo("1");
+    }
+
+    @Test
+    void starts_a_paused_server_and_waits_for_one_that_is_starting() throws Exception {
+        Found host = create();
+
+        nova.servers.get("s1").put("status", "PAUSED");
+        assertThat(create()).isEqualTo(host);
+
+        nova.servers.get("s1").put("status", "SHUTOFF").put(FakeNovaServer.TASK, "powering-on");
+        assertThat(create()).isEqualTo(host);
+    }
+
+    @Test
+    void takes_the_projects_domain_by_its_id() {
+        Map<String, String> environment = new TreeMap<>(nova.environment());
+        environment.put("OS_PROJECT_DOMAIN_ID", "d7");
+
+        assertThat(JcloudsProvider.OPENSTACK.properties(environment))
+                .containsEntry("jclouds.keystone.project-domain-id", "d7")
+                .doesNotContainKey("jclouds.keystone.project-domain-name");
+    }
+
+    @Test
     void requests_a_server_with_the_configured_settings() throws Exception {
         create();
 

@@ -30,7 +30,8 @@ final class InitCompose {
     @Option(
             names = "--driver",
             paramLabel = "NAME",
-            description = "With -compose, create the hosts: aws, digitalocean, google, hetzner, lab or simulated.")
+            description =
+                    "With -compose, create the hosts: aws, digitalocean, google, hetzner, openstack, lab or simulated.")
     private @Nullable String driver;
 
     @Option(names = "--count", paramLabel = "N", description = "How many hosts -driver creates. Default: 3.")

@@ -2,12 +2,14 @@ package io.skep.drivers.openstack;
 
 import io.skep.drivers.NewMachine;
 import io.skep.drivers.Site;
+import io.skep.drivers.openstack.OpenStackClient.Service;
 import io.skep.drivers.support.ApiException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,26 +20,53 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Checks that a plan's new servers in one region fit into the project's quotas for instances, cores and memory. */
-final class NovaQuota {
+/** Checks that a plan's new servers in one region fit into the project's quotas in Nova, Neutron and Cinder. */
+final class ProjectQuota {
     static final String OPEN_QUESTION =
-            "the cloud has the capacity, and the project the quota for volumes and networking";
+            "the cloud has the capacity, and the project the quota for ports and security group rules";
 
-    /** A quota, by its keys in the response of {@code GET /limits}, and what a server of a flavor takes of it. */
-    private record Limit(String unit, String maximumKey, String usedKey, ToLongFunction<JsonNode> share) {}
+    /** What one host takes of the quotas. The flavor is a missing node if it is not known. */
+    private record Demand(JsonNode flavor, boolean floatingIp, Optional<Long> volumeGigabytes) {}
+
+    /** A quota, by the pointers to its numbers in the service's report, and what a host takes of it. */
+    private record Limit(String unit, Service service, String maximum, String used, ToLongFunction<Demand> share) {
+        static Limit absolute(String unit, Service service, String maximum, String used, ToLongFunction<Demand> share) {
+            return new Limit(unit, service, "/limits/absolute/" + maximum, "/limits/absolute/" + used, share);
+        }
+    }
 
     private static final List<Limit> LIMITS = List.of(
-            new Limit("instances", "maxTotalInstances", "totalInstancesUsed", _ -> 1),
-            new Limit(
+            Limit.absolute("instances", Service.COMPUTE, "maxTotalInstances", "totalInstancesUsed", _ -> 1),
+            Limit.absolute(
                     "cores",
+                    Service.COMPUTE,
                     "maxTotalCores",
                     "totalCoresUsed",
-                    flavor -> flavor.path("vcpus").asLong(0)),
-            new Limit(
+                    host -> host.flavor().path("vcpus").asLong(0)),
+            Limit.absolute(
                     "MiB of memory",
+                    Service.COMPUTE,
                     "maxTotalRAMSize",
                     "totalRAMUsed",
-                    flavor -> flavor.path("ram").asLong(0)));
+                    host -> host.flavor().path("ram").asLong(0)),
+            new Limit(
+                    "floating IPs",
+                    Service.NETWORK,
+                    "/quota/floatingip/limit",
+                    "/quota/floatingip/used",
+                    host -> host.floatingIp() ? 1 : 0),
+            Limit.absolute(
+                    "volumes",
+                    Service.VOLUME,
+                    "maxTotalVolumes",
+                    "totalVolumesUsed",
+                    host -> host.volumeGigabytes().isPresent() ? 1 : 0),
+            Limit.absolute(
+                    "GiB of volumes",
+                    Service.VOLUME,
+                    "maxTotalVolumeGigabytes",
+                    "totalGigabytesUsed",
+                    host -> host.volumeGigabytes().orElse(0L)));
 
     private record Region(Optional<String> authUrl, Optional<String> name) {
         static Region of(Entries given) {
@@ -48,8 +77,9 @@ final class NovaQuota {
 
     private final OpenStackClient client;
     private final Map<Entries, JsonNode> flavors = new HashMap<>();
+    private final Map<Service, Optional<JsonNode>> reports = new EnumMap<>(Service.class);
 
-    NovaQuota(OpenStackClient client) {
+    ProjectQuota(OpenStackClient client) {
         this.client = client;
     }
 
@@ -66,7 +96,7 @@ final class NovaQuota {
     Optional<String> check(List<NewMachine> machines) throws RemoteException, InterruptedException {
         Optional<String> unchecked = Optional.of("the project's quota in " + client.location() + " allows the server");
         try {
-            return checkKnownFlavors(machines) ? Optional.empty() : unchecked;
+            return checkKnownDemands(machines) ? Optional.empty() : unchecked;
         } catch (ApiException e) {
             if (e.status() != 403 && e.status() != 404) {
                 throw e;
@@ -75,37 +105,59 @@ final class NovaQuota {
         }
     }
 
-    /** Returns whether the flavors of all servers were known. */
-    private boolean checkKnownFlavors(List<NewMachine> machines) throws RemoteException, InterruptedException {
-        List<JsonNode> added = new ArrayList<>();
-        List<JsonNode> freed = new ArrayList<>();
+    /** Returns whether the flavors of all servers, and all quotas that they need, were known. */
+    private boolean checkKnownDemands(List<NewMachine> machines) throws RemoteException, InterruptedException {
+        List<Demand> added = new ArrayList<>();
+        List<Demand> freed = new ArrayList<>();
         for (NewMachine machine : machines) {
             Site site = OpenStackAccountCheck.checkable(machine.site());
             boolean isKnown = !site.pending().isUnknown("flavor", "cpus", "memory");
-            added.add(isKnown ? flavorOf(site.settings()) : MissingNode.getInstance());
             Optional<Entries> predecessor =
                     machine.predecessor().filter(old -> Region.of(old).equals(Region.of(site.settings())));
             if (predecessor.isPresent()) {
-                freed.add(flavorOf(predecessor.get()));
+                freed.add(demandOf(predecessor.get(), flavorOf(predecessor.get())));
             }
+            Demand demand = demandOf(site.settings(), isKnown ? flavorOf(site.settings()) : MissingNode.getInstance());
+            // A server that was deleted by hand has left its floating IP to the next one.
+            boolean inheritsFloatingIp = predecessor.isEmpty()
+                    && demand.floatingIp()
+                    && new NeutronPorts(client.neutron())
+                            .findFloatingIp(machine.tag())
+                            .isPresent();
+            added.add(inheritsFloatingIp ? new Demand(demand.flavor(), false, demand.volumeGigabytes()) : demand);
         }
         // An unknown flavor counts as the smallest for a new server, but an old one may free any amount.
-        if (freed.stream().anyMatch(JsonNode::isMissingNode)) {
+        if (freed.stream().anyMatch(host -> host.flavor().isMissingNode())) {
             return false;
         }
-        JsonNode reported = client.get("/limits").at("/limits/absolute");
         for (Limit limit : LIMITS) {
             long growth = added.stream().mapToLong(limit.share()).sum()
                     - freed.stream().mapToLong(limit.share()).sum();
-            requireRoom(limit, reported, growth);
+            if (growth > 0) {
+                report(limit.service()).ifPresent(reported -> requireRoom(limit, reported, growth));
+            }
         }
-        return added.stream().noneMatch(JsonNode::isMissingNode);
+        return added.stream().noneMatch(host -> host.flavor().isMissingNode())
+                && reports.values().stream().allMatch(Optional::isPresent);
+    }
+
+    private static Demand demandOf(Entries given, JsonNode flavor) {
+        OpenStackSettings settings = OpenStackSettings.of(given);
+        return new Demand(flavor, settings.floatingPool().isPresent(), settings.diskInGigabytes());
+    }
+
+    private Optional<JsonNode> report(Service service) throws RemoteException, InterruptedException {
+        if (!reports.containsKey(service)) {
+            String path = service == Service.NETWORK ? "/quotas/" + client.projectId() + "/details" : "/limits";
+            reports.put(service, client.findIfOffered(service, path));
+        }
+        return reports.getOrDefault(service, Optional.empty());
     }
 
     private void requireRoom(Limit limit, JsonNode reported, long growth) {
-        long maximum = reported.path(limit.maximumKey()).asLong(-1);
-        long used = reported.path(limit.usedKey()).asLong(0);
-        if (growth > 0 && maximum >= 0 && used + growth > maximum) {
+        long maximum = reported.at(limit.maximum()).asLong(-1);
+        long used = reported.at(limit.used()).asLong(0);
+        if (maximum >= 0 && used + growth > maximum) {
             throw new UserError("The OpenStack project may have " + maximum + " " + limit.unit() + " in "
                     + client.location() + ". It uses " + used + ", and this plan needs " + growth + " more."
                     + " Request a larger quota, or declare fewer or smaller hosts.");
