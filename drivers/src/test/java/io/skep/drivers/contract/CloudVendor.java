@@ -46,7 +46,7 @@ public record CloudVendor(int mtu, int prefixLength, List<String> sysctls, Set<T
     public static final CloudVendor DIGITALOCEAN = new CloudVendor(1500, 20, List.of(), Set.of());
 
     /** A cloud whose operator decides all this, such as OpenStack. */
-    static final CloudVendor PLAIN = new CloudVendor(1500, 16, List.of(), Set.of());
+    public static final CloudVendor PLAIN = new CloudVendor(1500, 16, List.of(), Set.of());
 
     /** Returns the host name that the cloud offers to a machine. The user data may override it. */
     String hostname(String machine, String privateAddress) {

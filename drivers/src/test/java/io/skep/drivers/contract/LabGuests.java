@@ -33,6 +33,12 @@ public final class LabGuests implements MockCloud.Guests, AutoCloseable {
         void prepare(String name, byte[] data, Path root) throws IOException;
     }
 
+    /** A first boot whose guests report to their cloud, which they cannot reach themselves. */
+    public interface Agent extends FirstBoot {
+        /** Passes on what the running guests have reported so far. */
+        void relay(LabGuests guests);
+    }
+
     private static final String SEED = "var/lib/cloud/seed/nocloud/";
 
     /** Gives the user data to cloud-init through its NoCloud data source. */
@@ -60,7 +66,7 @@ public final class LabGuests implements MockCloud.Guests, AutoCloseable {
     private final GuestVpc vpc;
 
     /** Builds the image if necessary, and creates the networks. The directory holds temporary files. */
-    LabGuests(Path directory, CloudVendor vendor, FirstBoot firstBoot) throws InterruptedException {
+    public LabGuests(Path directory, CloudVendor vendor, FirstBoot firstBoot) throws InterruptedException {
         HostJournals.watch("name=" + prefix);
         this.directory = directory;
         this.vendor = vendor;

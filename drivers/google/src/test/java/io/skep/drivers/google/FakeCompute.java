@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.skep.drivers.contract.InjectedFaults;
+import io.skep.drivers.contract.LabGuests;
 import io.skep.drivers.contract.MockCloud;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
@@ -289,6 +290,11 @@ public final class FakeCompute implements MockCloud {
         mutations.add(method + " " + relativePath);
         operations.remember(requestId, operation);
         return operation;
+    }
+
+    /** Returns what guests need in place of Google's guest agent and metadata server. */
+    public LabGuests.Agent guestAgent() {
+        return new FakeGuestAgent(this);
     }
 
     /** Returns a driver that logs in to this mock and waits on its simulated clock. */
