@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ final class FakeSkep implements SkepProgram {
     final List<Map<String, String>> applyEnvironments = new ArrayList<>();
 
     private final Driver driver;
+    private final Map<String, String> files = new HashMap<>();
     private String answer = "";
     private String workerNode = "n2 Ready ";
 
@@ -84,6 +86,7 @@ final class FakeSkep implements SkepProgram {
             throws IOException, RemoteException, InterruptedException {
         if (replaces && fault != Fault.MACHINE_IS_KEPT) {
             driver.destroy(site, tag(site, LiveTopology.WORKER));
+            files.remove(LiveTopology.WORKER);
         }
         if (replaces && fault != Fault.NODE_IS_KEPT) {
             workerNode = fault == Fault.SUCCESSOR_IS_DOWN ? "n3 Down " : "n3 Ready ";
@@ -108,10 +111,18 @@ final class FakeSkep implements SkepProgram {
     }
 
     private int exec(List<String> args, Consumer<String> output) {
+        if (args.contains("touch")) {
+            LiveTopology.HOSTS.forEach(host ->
+                    files.put(host, Path.of(args.getLast()).getFileName().toString()));
+            return 0;
+        }
         String host = args.get(2).substring("-host=".length());
-        List<String> lines = args.contains("node")
-                ? List.of("n1 Ready Leader", workerNode)
-                : List.of(args.contains("info") ? "Docker Engine 28.5.0" : answer);
+        List<String> lines = switch (args.get(4)) {
+            case "docker" ->
+                args.contains("node") ? List.of("n1 Ready Leader", workerNode) : List.of("Docker Engine 28.5.0");
+            case "ls" -> List.of(files.getOrDefault(host, "docker"));
+            default -> List.of(answer);
+        };
         lines.forEach(line -> output.accept(host + " | " + line));
         return 0;
     }

@@ -106,7 +106,7 @@ final class LiveRun {
     /** Keeps the process alive after a signal until the hosts are destroyed. */
     private static void awaitCleanUp(Thread main, CompletableFuture<Integer> exitCode, PrintWriter out) {
         if (!exitCode.isDone()) {
-            out.println("Stopping. Wait for the running step to end, and for the hosts to be destroyed.");
+            out.println("Stopping. Wait for the hosts to be destroyed. Another Ctrl-C has no effect.");
             main.interrupt();
             // The JVM would exit with the signal's code, whatever the run found.
             Runtime.getRuntime().halt(exitCode.join());

@@ -10,7 +10,6 @@ import io.skep.drivers.Site;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.state.StateLock;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
@@ -42,6 +41,9 @@ final class LiveSwarm {
 
     private static final String VERSIONS =
             "Docker Engine {{.ServerVersion}} on {{.OperatingSystem}}, {{.KernelVersion}}, {{.Architecture}}";
+
+    private static final String MARKER_DIRECTORY = "/var/lib";
+    private static final String MARKER = "skep-live-marker";
 
     private record Output(int exitCode, List<String> lines) {}
 
@@ -108,16 +110,16 @@ final class LiveSwarm {
         expectAnswer(2);
     }
 
-    private void replaceWorker() throws Violation, IOException, RemoteException, InterruptedException {
-        Optional<String> manager = hosts.machineId(MANAGER);
-        Optional<String> machine = hosts.machineId(WORKER);
+    /** Tells the machines apart by a file, because on Google Cloud a successor has the same ID. */
+    private void replaceWorker() throws Violation, IOException, InterruptedException {
         String node = awaitWorkerNode();
+        succeed("exec", "-all", "--", "touch", MARKER_DIRECTORY + "/" + MARKER);
         succeed("apply", "-auto-approve", "-replace=host." + WORKER);
-        Optional<String> successor = hosts.machineId(WORKER);
+        List<String> files = exec(WORKER, "ls", MARKER_DIRECTORY);
+        expect("the worker is a new machine", !files.isEmpty() && !files.contains(MARKER));
         expect(
-                "the worker is a new machine",
-                machine.isPresent() && successor.isPresent() && !successor.equals(machine));
-        expect("the manager is the same machine", hosts.machineId(MANAGER).equals(manager));
+                "the manager is the same machine",
+                exec(MANAGER, "ls", MARKER_DIRECTORY).contains(MARKER));
         expect("the worker is a new node", !awaitWorkerNode().equals(node));
         expectAnswer(2);
         expectEmptyPlan();

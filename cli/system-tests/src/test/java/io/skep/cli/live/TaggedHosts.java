@@ -1,7 +1,6 @@
 package io.skep.cli.live;
 
 import io.skep.drivers.Driver;
-import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.plans.remote.RemoteException;
@@ -12,17 +11,12 @@ import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Finds and destroys hosts of a live run by their tags. It needs no state, which may be missing what a failure left. */
 record TaggedHosts(Driver driver, Site site, List<String> names) {
 
     static HostTag tag(Site site, String name) {
         return new HostTag(site.owner(), Address.of(Kinds.HOST, name), name);
-    }
-
-    Optional<String> machineId(String name) throws RemoteException, InterruptedException {
-        return driver.find(site, tag(site, name)).map(Found::id);
     }
 
     /** Destroys the hosts, and returns what is or may be left in the account. One failure does not stop the rest. */
@@ -50,7 +44,7 @@ record TaggedHosts(Driver driver, Site site, List<String> names) {
         List<String> leftovers = new ArrayList<>();
         for (String name : names) {
             try {
-                machineId(name).ifPresent(id -> leftovers.add(name + ": machine " + id));
+                driver.find(site, tag(site, name)).ifPresent(host -> leftovers.add(name + ": machine " + host.id()));
                 driver.leftovers(site, tag(site, name)).ifPresent(remains -> leftovers.add(name + ": " + remains));
             } catch (RemoteException | RuntimeException e) {
                 leftovers.add(name + " could not be read: " + e.getMessage());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.contract.CloudExampleContract;
 import io.skep.drivers.contract.CloudVendor;
 import io.skep.drivers.contract.LabGuests;
+import io.skep.plans.testing.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,10 +61,10 @@ class GoogleSwarmTest extends CloudExampleContract<FakeCompute> {
     protected void whileBooting(LabGuests guests, Callable<String> apply) throws Exception {
         FutureTask<String> applied = new FutureTask<>(apply);
         Thread.startVirtualThread(applied);
-        while (!applied.isDone()) {
+        Await.that("the apply ends").within(Duration.ofMinutes(20)).untilAsserted(() -> {
             agent.relay(guests);
-            Thread.sleep(1000);
-        }
+            assertThat(applied).isDone();
+        });
         applied.get();
     }
 
