@@ -34,7 +34,7 @@ final class LiveSwarm {
             if command -v bash >/dev/null; then
               exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/$0 && printf "GET / HTTP/1.0\\r\\n\\r\\n" >&3 && timeout $1 cat <&3' "$@"
             fi
-            exec wget -q -T "$2" -O - "http://127.0.0.1:$1/"
+            exec timeout "$2" wget -q -O - "http://127.0.0.1:$1/"
             """;
 
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(30);
