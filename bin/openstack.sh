@@ -67,8 +67,8 @@ remove_cloud() {
 
 start_cloud() {
   docker network create --internal --subnet "$prefix.0/24" --gateway "$prefix.1" "$container" >/dev/null
-  # The host name is an address of /etc/hosts, and nothing answers for other names.
-  docker run --detach --name "$container" --hostname openstack --network "$container" --ip "$prefix.2" --dns 127.0.0.1 \
+  # Nothing answers at the name server's address, so the cloud looks up no outside name.
+  docker run --detach --name "$container" --hostname openstack --network "$container" --ip "$prefix.2" --dns "$prefix.2" \
     --cgroupns private --tmpfs /sys/fs/cgroup:rw,exec,mode=755 --tmpfs /run:exec --tmpfs /run/lock --tmpfs /tmp:exec \
     --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined \
     --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add NET_BROADCAST --cap-add SYS_NICE --cap-add SYS_PTRACE \

@@ -309,6 +309,10 @@ prepare_area() {
         bin/cloud-image.sh trixie target/images apparmor >/dev/null
         ;;
     kernels) bin/lab-image.sh trixie own >/dev/null ;;
+    openstack)
+        command -v qemu-img >/dev/null 2>&1 || install_packages "qemu-img, which packs the guests' disk image," qemu-utils
+        bin/openstack.sh image
+        ;;
     virtualbox)
         ready_virtual_machines
         bin/quick-boot-image.sh target/images >/dev/null

@@ -64,6 +64,7 @@ configure_service /etc/nova/nova.conf nova <<END
 [DEFAULT]
 force_config_drive = true
 force_raw_images = false
+allow_resize_to_same_host = true
 initial_ram_allocation_ratio = 2.0
 initial_cpu_allocation_ratio = 16.0
 initial_disk_allocation_ratio = 20.0

@@ -34,13 +34,13 @@ ip route flush exact default
 # shellcheck source=/dev/null
 . /root/admin-openrc
 await Keystone curl --fail "$OS_AUTH_URL"
-/opt/openstack/populate.py identity
+/opt/openstack/populate.sh identity
 
 systemctl start placement-api glance-api neutron-{api,periodic-workers,ovn-maintenance-worker} nova-{api,conductor,scheduler} \
   cinder-{api,scheduler,volume}
 for port in 8778 9292 9696 8774 8776; do await "the API on port $port" curl --fail "http://$prefix.2:$port/"; done
 systemctl start nova-compute
-/opt/openstack/populate.py resources
+/opt/openstack/populate.sh resources
 
 has_hypervisor() { [ "$(mariadb -Ne 'SELECT COUNT(*) FROM placement.inventories')" -gt 0 ]; }
 await "Nova's hypervisor" has_hypervisor

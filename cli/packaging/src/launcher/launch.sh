@@ -64,12 +64,13 @@ fi
 # -Xlog and DisplayVMOutputToStderr: the JVM's own messages would go to standard output, and corrupt JSON and the language
 # server's protocol. A stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
 # ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
+# The libraries of the google and jclouds drivers use sun.misc.Unsafe, for which the JVM would print four lines in every run.
 set -f
 # shellcheck disable=SC2086 # skep_compiler, skep_heap and SKEP_JAVA_OPTS are lists of options
 exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} \
     -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr -XX:+DisplayVMOutputToStderr \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching \
     -XX:+UseSerialGC -XX:+UseCompactObjectHeaders $skep_compiler $skep_heap -XX:-UsePerfData -Xss128m \
-    ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
+    --sun-misc-unsafe-memory-access=allow ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
     ${skep_size:+"-Dskep.columns=${skep_size#* }"} \
     -cp "$skep_class_path" io.skep.cli.Main "$@"

@@ -122,7 +122,8 @@ class LiveOnMocksTest {
                 assertThat(exitCode).as(live.output()).isZero();
                 assertThat(live.report())
                         .contains("Every step passed.", "| Replace the worker | passed |", "Docker Engine 2");
-                assertThat(live.report() + live.output()).doesNotContain(PLANTED, "PRIVATE KEY", "SWMTKN");
+                assertThat(live.report() + live.output())
+                        .doesNotContain(PLANTED, "PRIVATE KEY", "SWMTKN", "sun.misc.Unsafe");
             }
             assertThat(watched.runningAtBoot).as("as announced").hasSize(5).allMatch(running -> running <= 2);
             assertThat(cloud.objects()).isZero();

@@ -34,6 +34,7 @@ public record LiveProcess(Process process, Path workDirectory) implements AutoCl
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Djdk.net.hosts.file=/etc/hosts",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dslf4j.internal.verbosity=ERROR",
                 "-Dskep.installation=" + installation,
                 "-cp",
