@@ -96,7 +96,7 @@ class OpenStackLifeTest {
 
         assertEveryNodeServes(PAGE, "node-1", "node-2");
         // Without the host's firewall, only the security group keeps this port closed.
-        skep.succeed("ssh", "node-1", "sudo", "nft", "delete", "table", "inet", "skep");
+        skep.succeed("ssh", "node-1", "--", "sudo", "nft", "delete", "table", "inet", "skep");
         assertThatThrownBy(() -> fetch(addressOf("node-1") + ":2377")).isInstanceOf(HttpTimeoutException.class);
         apply();
         assertPlanIsEmpty();
@@ -206,8 +206,8 @@ class OpenStackLifeTest {
 
     /** The service has one task, so all but one of the nodes answer through the routing mesh. */
     private void assertEveryNodeServes(String page, String... nodes) throws Exception {
-        String listing =
-                skep.succeed("ssh", "node-1", "sudo", "docker", "node", "ls", "--format={{.Hostname}}={{.Status}}");
+        String listing = skep.succeed(
+                "ssh", "node-1", "--", "sudo", "docker", "node", "ls", "--format={{.Hostname}}={{.Status}}");
         assertThat(listing.lines())
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(nodes).map(node -> node + "=Ready").toList());
