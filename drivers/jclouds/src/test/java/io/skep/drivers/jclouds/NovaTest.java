@@ -25,6 +25,7 @@ import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the driver contract through jclouds' full OpenStack implementation, against a mock HTTP server. */
 class NovaTest extends DriverContract {
@@ -116,11 +118,12 @@ class NovaTest extends DriverContract {
     @Test
     void starts_a_paused_server_and_waits_for_one_that_is_starting() throws Exception {
         Found host = create();
+        ObjectNode server = Objects.requireNonNull(nova.servers.get("s1"));
 
-        nova.servers.get("s1").put("status", "PAUSED");
+        server.put("status", "PAUSED");
         assertThat(create()).isEqualTo(host);
 
-        nova.servers.get("s1").put("status", "SHUTOFF").put(FakeNovaServer.TASK, "powering-on");
+        server.put("status", "SHUTOFF").put(FakeNovaServer.TASK, "powering-on");
         assertThat(create()).isEqualTo(host);
     }
 
