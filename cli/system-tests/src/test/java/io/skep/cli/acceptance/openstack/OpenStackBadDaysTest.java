@@ -217,7 +217,7 @@ class OpenStackBadDaysTest {
     }
 
     @Test
-    void a_deleted_application_credential_is_named_and_changes_nothing() throws Exception {
+    void a_deleted_application_credential_is_named_and_the_state_keeps_the_server() throws Exception {
         declare(SMALL);
         Skep member = skep;
         skep = new Skep(directory, cloud.applicationCredential("revoked"));
@@ -226,7 +226,8 @@ class OpenStackBadDaysTest {
 
         assertThat(fail("destroy")).contains("rejected the credentials", "Could not find Application Credential");
 
+        assertThat(cloud.field(SHOW, "status")).isEqualTo("ACTIVE");
         skep = member;
-        skep.succeed("plan", "-detailed-exitcode");
+        assertThat(skep.succeed("destroy", "-auto-approve")).contains("1 destroyed");
     }
 }
