@@ -128,7 +128,7 @@ record NovaServers(OpenStackClient client) {
             default -> throw unusable(idle);
         };
         client.post("/servers/" + idle.id() + "/action", action);
-        return awaitRunning(idle);
+        return requireRunning(awaitEffect(idle, NovaServers::runs).orElseThrow(() -> gone(idle.id())));
     }
 
     /** Shuts down a server, unless it is off already, and waits until it is off. */
@@ -137,13 +137,24 @@ record NovaServers(OpenStackClient client) {
             return;
         }
         client.post("/servers/" + server.id() + "/action", Collections.singletonMap("os-stop", null));
-        if (awaitTaskEnd(server).filter(NovaServer::isRunning).isPresent()) {
+        if (runs(awaitEffect(server, current -> !runs(current)))) {
             throw new RemoteException("Server " + server.name() + " did not stop. " + showEvents(server), false);
         }
     }
 
-    private NovaServer awaitRunning(NovaServer server) throws RemoteException, InterruptedException {
-        return requireRunning(awaitTaskEnd(server).orElseThrow(() -> gone(server.id())));
+    private static boolean runs(Optional<NovaServer> server) {
+        return server.filter(NovaServer::isRunning).isPresent();
+    }
+
+    /** Returns the server after an action. If it is idle and unchanged, the action has failed, or the reads still lag. */
+    private Optional<NovaServer> awaitEffect(NovaServer server, Predicate<Optional<NovaServer>> hasEffect)
+            throws RemoteException, InterruptedException {
+        Backoff backoff = client.channel().waiting().start(Waiting.VISIBILITY);
+        Optional<NovaServer> current;
+        do {
+            current = awaitTaskEnd(server);
+        } while (!hasEffect.test(current) && backoff.awaitNext());
+        return current;
     }
 
     private NovaServer requireIdle(NovaServer server) throws RemoteException, InterruptedException {
@@ -207,7 +218,7 @@ record NovaServers(OpenStackClient client) {
     /** Deletes a server and waits until it is gone, because it holds its port until then. */
     void delete(NovaServer server) throws RemoteException, InterruptedException {
         client.delete("/servers/" + server.id());
-        Optional<NovaServer> left = awaitTaskEnd(server);
+        Optional<NovaServer> left = awaitEffect(server, Optional::isEmpty);
         if (left.isPresent()) {
             throw new RemoteException(
                     "Server " + server.name() + " could not be deleted: "

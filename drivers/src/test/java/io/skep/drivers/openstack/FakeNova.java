@@ -62,6 +62,11 @@ final class FakeNova {
     /** Whether actions end without an effect, as they do on a broken hypervisor. */
     boolean actionsFail;
 
+    /** Whether the first read after an action shows the server as it was before, as a lagging replica does. */
+    boolean readsLag;
+
+    private final Map<String, Map<String, Object>> staleViews = new TreeMap<>();
+
     final Set<String> locked = new TreeSet<>();
 
     /** The project's quota of cores, or -1 for none. */
@@ -171,12 +176,19 @@ final class FakeNova {
 
     /** Starts a task, as an action by another client does. */
     void startTask(String id, String task, String resultingStatus) {
+        if (readsLag) {
+            staleViews.put(id, new TreeMap<>(server(id)));
+        }
         server(id).put(TASK, task);
         statusAfterTask.put(id, resultingStatus);
         readCounts.remove(id);
     }
 
     private Map<String, Object> read(String id) {
+        Map<String, Object> stale = staleViews.remove(id);
+        if (stale != null) {
+            return stale;
+        }
         Map<String, Object> server = server(id);
         if (server.containsKey(TASK) && readCounts.merge(id, 1, Integer::sum) % 2 == 0) {
             endTask(id, server);

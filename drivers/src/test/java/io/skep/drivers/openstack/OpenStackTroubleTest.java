@@ -111,6 +111,19 @@ class OpenStackTroubleTest {
     }
 
     @Test
+    void a_read_that_lags_behind_an_action_is_not_taken_for_its_failure() throws Exception {
+        Found host = driver.create(site, alpha);
+        cloud.nova.readsLag = true;
+
+        driver.setPower(site, alpha, Power.OFF);
+        assertThat(cloud.nova.server(host.id())).containsEntry("status", "SHUTOFF");
+        driver.setPower(site, alpha, Power.ON);
+        assertThat(find()).isEqualTo(host);
+        driver.destroy(site, alpha);
+        assertThat(cloud.objects()).isZero();
+    }
+
+    @Test
     void a_server_that_is_being_deleted_gets_a_successor() throws Exception {
         String id = driver.create(site, alpha).id();
         cloud.nova.startTask(id, "deleting", "DELETED");
