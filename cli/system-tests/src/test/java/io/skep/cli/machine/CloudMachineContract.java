@@ -168,6 +168,17 @@ abstract class CloudMachineContract<M extends MockCloud> {
     }
 
     @Test
+    void a_start_waits_for_ssh() {
+        createSuccessfully();
+        cli.runSuccessfully("stop", "web");
+        awaitedBoots.clear();
+
+        cli.runSuccessfully("start", "web");
+
+        assertThat(awaitedBoots).containsExactly("web");
+    }
+
+    @Test
     void manages_a_machine_that_docker_machine_created() throws Exception {
         Path machine = writeConfig(addDockerMachine());
         String config = Files.readString(machine.resolve("config.json"));

@@ -7,6 +7,7 @@ import io.skep.drivers.HostKeyReplacement;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.pace.SshPort;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
@@ -76,19 +77,9 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         context.out().println("Replacing the SSH host key...");
         context.out().flush();
         DriverClient.callOrFail("", () -> {
-            try (HostConnections connections = context.commandContext()
-                    .components()
-                    .get()
-                    .connect(
-                            context.store().directory(machine.name()),
-                            context.commandContext().clock())) {
-                Address host = Address.of(Kinds.HOST, MachineTopology.HOST_NAME);
-                Entries outputs = ssh.with(new HostTrust.KnownHosts(file()))
-                        .toOutputs()
-                        .overlaidWith(Values.textEntries(Map.of("name", machine.name())));
-                connections.expectBoot(host);
+            try (HostConnections connections = openConnections()) {
                 HostKeyReplacement replacement =
-                        new HostKeyReplacement(machine.name(), connections.connect(host, outputs));
+                        new HostKeyReplacement(machine.name(), connectAfterBoot(connections, ssh));
                 String newKey = replacement.generate().next();
                 save(access, firstKey, newKey);
                 replacement.activate(newKey);
@@ -96,6 +87,32 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
                 return newKey;
             }
         });
+    }
+
+    /** Waits until a machine that is booting admits skep, and presents a key of this file. */
+    void awaitLogin(Endpoint ssh) throws RemoteException, InterruptedException {
+        try (HostConnections connections = openConnections()) {
+            connectAfterBoot(connections, ssh);
+        }
+    }
+
+    private HostConnections openConnections() {
+        return context.commandContext()
+                .components()
+                .get()
+                .connect(
+                        context.store().directory(machine.name()),
+                        context.commandContext().clock());
+    }
+
+    private Connection connectAfterBoot(HostConnections connections, Endpoint ssh)
+            throws RemoteException, InterruptedException {
+        Address host = Address.of(Kinds.HOST, MachineTopology.HOST_NAME);
+        Entries outputs = ssh.with(new HostTrust.KnownHosts(file()))
+                .toOutputs()
+                .overlaidWith(Values.textEntries(Map.of("name", machine.name())));
+        connections.expectBoot(host);
+        return connections.connect(host, outputs);
     }
 
     private boolean isTrusted(String publicKey) {

@@ -100,15 +100,29 @@ public final class MachineLifecycle {
         return client.state(machine);
     }
 
-    /** Starts a stopped machine and waits until its engine listens. */
+    /** Starts a stopped machine, and waits for its engine and, if skep created it, its SSH server. */
     public void start() throws InterruptedException {
         if (machine.hasLineage() && driver instanceof PowerControl) {
             // Driver.create starts a stopped host too, and returns its endpoint, which may have changed.
             create();
+            awaitEngine();
+            awaitSsh();
         } else {
             setPower(Power.ON, "start", "started");
+            awaitEngine();
         }
-        awaitEngine();
+    }
+
+    /** On a cloud image, sshd waits for cloud-init, and the engine does not. A machine without SSH still serves Docker. */
+    private void awaitSsh() throws InterruptedException {
+        Endpoint ssh = mapping.endpoint(client.find(machine));
+        try {
+            if (ssh.trust() instanceof HostTrust.PublicKey) {
+                new MachineHostKey(context, machine).awaitLogin(ssh);
+            }
+        } catch (RemoteException e) {
+            context.err().println("WARNING: " + e.getMessage());
+        }
     }
 
     public void stop() {
