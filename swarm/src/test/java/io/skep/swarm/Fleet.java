@@ -2,6 +2,7 @@ package io.skep.swarm;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -11,7 +12,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.manager.Cluster;

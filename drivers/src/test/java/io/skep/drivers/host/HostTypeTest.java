@@ -3,7 +3,6 @@ package io.skep.drivers.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.drivers.DesiredSpecsPlanContext;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.FakeDriverContext;
@@ -18,6 +17,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
@@ -78,7 +78,7 @@ class HostTypeTest {
     }
 
     private Step onlyStep(Change change) {
-        DesiredSpecsPlanContext plan = DesiredSpecsPlanContext.empty();
+        FakePlanContext plan = new FakePlanContext();
         List<Step> steps = switch (change) {
             case Change.Create create -> type.createSteps(create, plan);
             case Change.Update update -> type.updateSteps(update, plan);
@@ -276,12 +276,12 @@ class HostTypeTest {
 
         assertThat(type.updateSteps(
                         new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(stopped)),
-                        DesiredSpecsPlanContext.empty()))
+                        new FakePlanContext()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)", "Wait for host alpha");
         assertThat(type.updateSteps(
                         new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(resized)),
-                        DesiredSpecsPlanContext.empty()))
+                        new FakePlanContext()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)");
     }
@@ -291,8 +291,7 @@ class HostTypeTest {
         Entries spec = HostType.resource(block(ALPHA, "qemu", Entries.NONE)).spec();
         Difference larger = new Difference("access[\"memory\"]", Values.number(1), Values.number(2), false);
 
-        assertThat(type.updateSteps(
-                        new Change.Update(ALPHA, spec, spec, List.of(larger)), DesiredSpecsPlanContext.empty()))
+        assertThat(type.updateSteps(new Change.Update(ALPHA, spec, spec, List.of(larger)), new FakePlanContext()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (qemu)", "Wait for host alpha");
     }

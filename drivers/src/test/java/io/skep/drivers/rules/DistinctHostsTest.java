@@ -2,7 +2,7 @@ package io.skep.drivers.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.drivers.DesiredSpecsPlanContext;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -53,9 +53,9 @@ class DistinctHostsTest {
         return new DistinctHosts()
                 .apply(
                         NO_STEPS,
-                        DesiredSpecsPlanContext.empty()
-                                .with(Address.of("host", "a"), first)
-                                .with(Address.of("host", "b"), second));
+                        new FakePlanContext()
+                                .withDesired(Address.of("host", "a"), first)
+                                .withDesired(Address.of("host", "b"), second));
     }
 
     @Test

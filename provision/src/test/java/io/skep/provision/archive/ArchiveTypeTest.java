@@ -3,7 +3,7 @@ package io.skep.provision.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -17,8 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,9 +35,9 @@ class ArchiveTypeTest {
         Entries after = spec("new.tar");
 
         assertThat(type.schema().attributes()).noneMatch(Attribute::replaces);
-        assertThat(type.updateSteps(new Change.Update(WEB, before, after, List.of()), new EmptyPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(WEB, before, after, List.of()), new FakePlanContext()))
                 .containsExactly(new RemoveArchive(WEB, before), new BuildArchive(WEB, after, false));
-        assertThat(type.updateSteps(new Change.Update(WEB, before, before, List.of()), new EmptyPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(WEB, before, before, List.of()), new FakePlanContext()))
                 .containsExactly(new BuildArchive(WEB, before, true));
     }
 
@@ -63,28 +61,5 @@ class ArchiveTypeTest {
 
     private static Entries spec(String file) {
         return Entries.of(Map.of("file", Values.text(file), "build", Values.texts(List.of("sh", "make.sh"))));
-    }
-
-    /** A plan context without any other resources. */
-    private record EmptyPlanContext() implements PlanContext {
-        @Override
-        public SortedSet<Address> desiredAddresses(String kind) {
-            return new TreeSet<>();
-        }
-
-        @Override
-        public Optional<Entries> spec(Address address) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Observed observed(Address address) {
-            return new Observed.Absent();
-        }
-
-        @Override
-        public Change change(Address address) {
-            return new Change.NoOp(address);
-        }
     }
 }

@@ -3,25 +3,20 @@ package io.skep.provision.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.warning.EngineWarnings;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class BundledImagesRuleTest {
@@ -105,36 +100,8 @@ class BundledImagesRuleTest {
     }
 
     private List<Diagnostic> warnings() {
-        return BundledImagesRule.findMissingImages(new CreateAllContext());
-    }
-
-    /** A plan context in which every resource is created. */
-    private final class CreateAllContext implements PlanContext {
-        @Override
-        public SortedSet<Address> desiredAddresses(String kind) {
-            return resources.keySet().stream()
-                    .filter(address -> address.kind().equals(kind))
-                    .collect(Collectors.toCollection(TreeSet::new));
-        }
-
-        @Override
-        public Optional<Entries> spec(Address address) {
-            return Optional.ofNullable(resources.get(address)).map(Resource::spec);
-        }
-
-        @Override
-        public Optional<String> location(Address address) {
-            return Optional.ofNullable(resources.get(address)).map(Resource::location);
-        }
-
-        @Override
-        public Observed observed(Address address) {
-            return new Observed.Absent();
-        }
-
-        @Override
-        public Change change(Address address) {
-            return new Change.Create(address, spec(address).orElse(Entries.NONE), false);
-        }
+        FakePlanContext plan = new FakePlanContext();
+        resources.values().forEach(plan::withCreated);
+        return BundledImagesRule.findMissingImages(plan);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
@@ -89,11 +90,11 @@ class EngineEffectsTest {
 
         step.run(context.withoutEffects());
 
-        assertThat(step.effects(new StubPlanContext())).isEmpty();
+        assertThat(step.effects(new FakePlanContext())).isEmpty();
         assertThat(engine.host.changes())
                 .contains(EngineService.RELOAD.line())
                 .doesNotContain(EngineService.RESTART.line());
-        assertThat(new UnconfigureEngine(ENGINE, LOGS).effects(new StubPlanContext()))
+        assertThat(new UnconfigureEngine(ENGINE, LOGS).effects(new FakePlanContext()))
                 .containsExactly(new Effect.RestartsEngine(ENGINE.host()));
     }
 
@@ -161,7 +162,7 @@ class EngineEffectsTest {
 
     private static List<Effect> effects(Entries before, Entries after, List<Difference> differences) {
         Change.Update update = new Change.Update(ENGINE, before, after, differences);
-        StubPlanContext plan = new StubPlanContext()
+        FakePlanContext plan = new FakePlanContext()
                 .withObserved(ENGINE, new Observed.Present(before, Entries.NONE))
                 .withChange(update);
         return new EngineType()

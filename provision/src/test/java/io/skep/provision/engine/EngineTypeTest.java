@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -40,7 +41,7 @@ class EngineTypeTest {
 
     @Test
     void create_installs_configures_and_loads_images() {
-        List<Step> steps = type.createSteps(new Change.Create(ENGINE, SPEC, false), new StubPlanContext());
+        List<Step> steps = type.createSteps(new Change.Create(ENGINE, SPEC, false), new FakePlanContext());
 
         assertThat(steps)
                 .containsExactly(
@@ -71,7 +72,7 @@ class EngineTypeTest {
         assertThat(differences)
                 .containsExactly(
                         new Difference("preload", Values.text("web.tar"), Values.text("web.tar (rebuilt)"), false));
-        assertThat(type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new FakePlanContext()))
                 .containsExactly(new PreloadImages(ENGINE, SPEC));
         assertThat(type.inducedDifferences(SPEC, new Change.Create(archive, archiveSpec, false)))
                 .hasSize(1);
@@ -86,8 +87,8 @@ class EngineTypeTest {
     @Test
     void resumed_create_removes_settings_that_are_no_longer_configured() {
         Entries observed = SPEC.with("log_driver", Values.text("local"));
-        StubPlanContext context =
-                new StubPlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
+        FakePlanContext context =
+                new FakePlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
 
         assertThat(type.createSteps(new Change.Create(ENGINE, SPEC, true), context))
                 .contains(new ConfigureEngine(ENGINE, SPEC, Entries.NONE.with("log_driver", Values.text("local"))));
@@ -110,7 +111,7 @@ class EngineTypeTest {
                         .map(path -> new Difference(path, Value.NOTHING, Value.NOTHING, false))
                         .toList();
 
-        List<Step> steps = type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext());
+        List<Step> steps = type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new FakePlanContext());
 
         assertThat(steps.stream().map(step -> step.getClass().getSimpleName()))
                 .containsExactly(expectedSteps.split(" "));
@@ -123,10 +124,10 @@ class EngineTypeTest {
         Entries stopped = desired.with("running", Values.bool(false));
         Difference version = new Difference("version", Values.text("19.03"), Values.text("20.10"), false);
         Difference running = new Difference("running", Values.bool(false), Values.bool(true), false);
-        StubPlanContext fresh = new StubPlanContext()
+        FakePlanContext fresh = new FakePlanContext()
                 .withObserved(
                         ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
-        StubPlanContext resumed = new StubPlanContext()
+        FakePlanContext resumed = new FakePlanContext()
                 .withInterrupted(ENGINE)
                 .withObserved(
                         ENGINE,
@@ -155,7 +156,7 @@ class EngineTypeTest {
                 .with("on_failure", Values.text("rollback"));
         Difference software = new Difference(path, Values.text("a"), Values.text("b"), false);
         Difference label = new Difference("labels", Values.text("a"), Values.text("b"), false);
-        StubPlanContext context = new StubPlanContext()
+        FakePlanContext context = new FakePlanContext()
                 .withObserved(
                         ENGINE, new Observed.Present(desired, Entries.NONE.with("version", Values.text("28.5.2"))));
 
@@ -173,11 +174,11 @@ class EngineTypeTest {
         Change.Update update = new Change.Update(
                 ENGINE, SPEC.with("users", twoUsers), SPEC.with("users", oneUser), List.of(userRemoved));
 
-        assertThat(type.updateSteps(update, new StubPlanContext()))
+        assertThat(type.updateSteps(update, new FakePlanContext()))
                 .containsExactly(new UpdateDockerGroup(
                         ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE.with("users", twoUsers)));
         assertThat(type.createSteps(
-                        new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new StubPlanContext()))
+                        new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new FakePlanContext()))
                 .last()
                 .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE));
     }
@@ -226,13 +227,13 @@ class EngineTypeTest {
 
         assertThat(type.updateSteps(
                         new Change.Update(ENGINE, SPEC, withoutPreload, List.of(preloadRemoved)),
-                        new StubPlanContext()))
+                        new FakePlanContext()))
                 .isEmpty();
     }
 
     @Test
     void delete_removes_the_settings_from_a_host_that_remains() {
-        StubPlanContext context = contextWithHost().withChange(new Change.Delete(HOST, hostSpec("generic"), "gone"));
+        FakePlanContext context = contextWithHost().withChange(new Change.Delete(HOST, hostSpec("generic"), "gone"));
 
         assertThat(type.deleteSteps(new Change.Delete(ENGINE, SPEC, "gone"), context))
                 .containsExactly(new UnconfigureEngine(ENGINE, SPEC));
@@ -252,9 +253,9 @@ class EngineTypeTest {
                         contextWithHost()
                                 .withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
                 .isEmpty();
-        assertThat(type.deleteSteps(delete, new StubPlanContext())).isEmpty();
+        assertThat(type.deleteSteps(delete, new FakePlanContext())).isEmpty();
         assertThat(type.deleteSteps(
-                        delete, new StubPlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
+                        delete, new FakePlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
                 .isEmpty();
         assertThat(type.deleteSteps(
                         delete, contextWithHost().withObserved(ENGINE, new Observed.Unreachable("no route"))))
@@ -268,8 +269,8 @@ class EngineTypeTest {
         assertThat(type.schema().attribute("profile")).isEmpty();
     }
 
-    private static StubPlanContext contextWithHost() {
-        return new StubPlanContext().withObserved(HOST, new Observed.Present(hostSpec("generic"), Entries.NONE));
+    private static FakePlanContext contextWithHost() {
+        return new FakePlanContext().withObserved(HOST, new Observed.Present(hostSpec("generic"), Entries.NONE));
     }
 
     private static Entries hostSpec(String name) {

@@ -3,6 +3,7 @@ package io.skep.provision.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
@@ -62,7 +63,7 @@ class RealSystemsTest {
             FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
             assertThat(HostFacts.of(connection).init()).isEqualTo(init);
 
-            run(context, TYPE.createSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+            run(context, TYPE.createSteps(new Change.Create(ENGINE, spec, false), new FakePlanContext()));
 
             assertThat(host.exec(RUN_CONTAINER)).isEqualTo("it runs");
             assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))

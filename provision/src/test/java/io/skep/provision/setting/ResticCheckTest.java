@@ -3,9 +3,8 @@ package io.skep.provision.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -15,15 +14,9 @@ import io.skep.provision.setting.ResticSurvey.Format;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,10 +62,10 @@ class ResticCheckTest {
     void a_missing_and_an_old_restic_are_different_warnings() {
         ExpectedWarnings.assertRaised(
                 SettingWarnings.RESTIC_NOT_AVAILABLE,
-                new ResticCheck().check(new Swarm("rocky-9", "debian-13", Format.UNKNOWN, true)));
+                new ResticCheck().check(new Swarm("rocky-9", "debian-13", Format.UNKNOWN, true).plan));
         ExpectedWarnings.assertRaised(
                 SettingWarnings.RESTIC_TOO_OLD,
-                new ResticCheck().check(new Swarm("debian-13", "ubuntu-2204-lts", Format.TWO, true)));
+                new ResticCheck().check(new Swarm("debian-13", "ubuntu-2204-lts", Format.TWO, true).plan));
     }
 
     @Test
@@ -129,14 +122,14 @@ class ResticCheckTest {
     }
 
     /** The manager m, and the worker w with a backed-up volume. */
-    private static final class Swarm implements PlanContext {
-        private final Map<Address, Entries> specs = new HashMap<>();
-        private final Set<Address> created = new HashSet<>();
+    private static final class Swarm {
+        private final FakePlanContext plan = new FakePlanContext();
         private final SettingReadings readings = new SettingReadings(Map.of(), new HashMap<>(), Map.of());
         private final ResticSurvey survey;
 
         Swarm(String manager, String worker, Format format, boolean isNew) {
             survey = new ResticSurvey(new HashMap<>(), Map.of(BACKUP, format));
+            plan.withSurvey(readings).withSurvey(survey);
             add(BACKUP.toString(), on("w"), isNew);
             add("node.m", Entries.NONE.with("role", Values.text("manager")), false);
             Map.of("m", manager, "w", worker).forEach((host, given) -> {
@@ -151,9 +144,9 @@ class ResticCheckTest {
 
         Address add(String text, Entries spec, boolean isNew) {
             Address address = Address.parse(text);
-            specs.put(address, spec);
+            plan.withDesired(address, spec);
             if (isNew) {
-                created.add(address);
+                plan.withChange(new Change.Create(address, spec, /* resumed= */ false));
             }
             return address;
         }
@@ -165,41 +158,9 @@ class ResticCheckTest {
 
         List<String> findings() {
             return new ResticCheck()
-                    .check(this).stream()
+                    .check(plan).stream()
                             .map(found -> found.severity() + " " + found.detail())
                             .toList();
-        }
-
-        @Override
-        public <T extends Record> Optional<T> survey(Class<T> type) {
-            return Stream.of(readings, survey)
-                    .filter(type::isInstance)
-                    .map(type::cast)
-                    .findFirst();
-        }
-
-        @Override
-        public SortedSet<Address> desiredAddresses(String kind) {
-            return specs.keySet().stream()
-                    .filter(address -> address.is(kind))
-                    .collect(Collectors.toCollection(TreeSet::new));
-        }
-
-        @Override
-        public Optional<Entries> spec(Address address) {
-            return Optional.ofNullable(specs.get(address));
-        }
-
-        @Override
-        public Observed observed(Address address) {
-            return new Observed.Absent();
-        }
-
-        @Override
-        public Change change(Address address) {
-            return created.contains(address)
-                    ? new Change.Create(address, spec(address).orElseThrow(), false)
-                    : new Change.NoOp(address);
         }
     }
 }

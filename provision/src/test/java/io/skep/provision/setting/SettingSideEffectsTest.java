@@ -4,10 +4,10 @@ import static io.skep.provision.setting.SettingsOnHost.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
-import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.warning.SettingWarnings;
@@ -267,7 +267,7 @@ class SettingSideEffectsTest {
 
     private void expectEngine(boolean interrupted, Resource setting) throws Exception {
         String engine = host.exec("systemctl show -p MainPID docker");
-        assertThat(host.step(setting).effects(new StubPlanContext()).stream()
+        assertThat(host.step(setting).effects(new FakePlanContext()).stream()
                         .anyMatch(Effect.RestartsEngine.class::isInstance))
                 .as("plan of %s", setting)
                 .isEqualTo(interrupted);

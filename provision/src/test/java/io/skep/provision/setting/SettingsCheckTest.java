@@ -4,13 +4,12 @@ import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.setting.SettingReadings.Reading;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.SettingIntent;
@@ -18,8 +17,6 @@ import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Tests the warnings that are about a host, and not about one of its settings. */
@@ -28,7 +25,7 @@ class SettingsCheckTest {
 
     @Test
     void a_host_that_does_not_respond_is_not_compared() {
-        NewFile plan = new NewFile(new Observed.Unreachable("connection refused"), Map.of());
+        PlanContext plan = newFile(new Observed.Unreachable("connection refused"), Map.of());
 
         Diagnostic warning = assertRaised(SettingWarnings.HOST_NOT_CHECKED, new SettingsCheck().check(plan));
 
@@ -48,42 +45,18 @@ class SettingsCheckTest {
                 false,
                 "root",
                 new Ownership("shop", "own"));
-        NewFile plan = new NewFile(
-                new Observed.Absent(), Map.of(MOTD.address(), new Reading(facts, intent, false, List.of())));
+        PlanContext plan =
+                newFile(new Observed.Absent(), Map.of(MOTD.address(), new Reading(facts, intent, false, List.of())));
 
         Diagnostic warning = assertRaised(SettingWarnings.SETTING_UNDO_FAILED, new SettingsCheck().check(plan));
 
         assertThat(warning.tag().orElseThrow().resources()).containsExactly("host.real");
     }
 
-    private record NewFile(Observed observed, Map<Address, Reading> readings) implements PlanContext {
-        @Override
-        public <T extends Record> Optional<T> survey(Class<T> type) {
-            return Optional.of(new SettingReadings(Map.of(), Map.of(), readings))
-                    .filter(type::isInstance)
-                    .map(type::cast);
-        }
-
-        @Override
-        public SortedSet<Address> desiredAddresses(String kind) {
-            return MOTD.address().is(kind) ? new TreeSet<>(List.of(MOTD.address())) : new TreeSet<>();
-        }
-
-        @Override
-        public Optional<Entries> spec(Address address) {
-            return Optional.of(MOTD.spec()).filter(_ -> address.equals(MOTD.address()));
-        }
-
-        @Override
-        public Observed observed(Address address) {
-            return observed;
-        }
-
-        @Override
-        public Change change(Address address) {
-            return address.equals(MOTD.address())
-                    ? new Change.Create(address, MOTD.spec(), false)
-                    : new Change.NoOp(address);
-        }
+    private static PlanContext newFile(Observed observed, Map<Address, Reading> readings) {
+        return new FakePlanContext()
+                .withCreated(MOTD)
+                .withObserved(MOTD.address(), observed)
+                .withSurvey(new SettingReadings(Map.of(), Map.of(), readings));
     }
 }

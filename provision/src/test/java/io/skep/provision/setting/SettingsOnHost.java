@@ -7,6 +7,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
@@ -22,7 +23,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.setting.SettingReadings.Question;
@@ -119,7 +119,7 @@ public final class SettingsOnHost implements AutoCloseable {
                 Map.of(),
                 Map.of(setting.address(), facts),
                 Map.of(setting.address(), new Reading(facts, question.intent(), false, List.of())));
-        return (ChangeSetting) new SettingSteps(question.kind(), new StubPlanContext().withSurvey(readings))
+        return (ChangeSetting) new SettingSteps(question.kind(), new FakePlanContext().withSurvey(readings))
                 .configuration(setting.address(), setting.spec())
                 .getFirst();
     }
@@ -204,13 +204,13 @@ public final class SettingsOnHost implements AutoCloseable {
         run(type(setting)
                 .createSteps(
                         new Change.Create(setting.address(), setting.spec(), false),
-                        new StubPlanContext().withObserved(setting.address(), before)));
+                        new FakePlanContext().withObserved(setting.address(), before)));
         stored.put(setting.address(), setting.spec());
     }
 
     public void remove(Resource setting) throws Exception {
         run(type(setting)
-                .deleteSteps(new Change.Delete(setting.address(), setting.spec(), "gone"), new StubPlanContext()));
+                .deleteSteps(new Change.Delete(setting.address(), setting.spec(), "gone"), new FakePlanContext()));
         stored.remove(setting.address());
     }
 

@@ -22,7 +22,6 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.TaskFiles;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,16 +199,12 @@ public final class PlannedSwarm {
                 .anyMatch(node -> constraint.expected().startsWith(node.hostname() + "."));
     }
 
-    /** Returns how many tasks each node can run after the apply. Nodes that can take none are left out. */
+    /**
+     * Returns how many tasks each node can run after the apply. Nodes that can take none are left out. An apply defers what
+     * needs a silent host, but a command goes on, so it must not count on one.
+     */
     public List<Long> capacities(Placement placement) {
-        return capacities(placement, context.isCommand() ? silentAfterCommand() : Set.of());
-    }
-
-    /** An apply defers what needs a silent host. A command goes on, so it must not count on one that it does not reboot. */
-    private Set<Address> silentAfterCommand() {
-        Set<Address> hosts = new HashSet<>(context.silentHosts());
-        hosts.removeAll(context.effects().subjects(Effect.RestartsMachine.class));
-        return hosts;
+        return capacities(placement, context.isCommand() ? context.awaitedHosts() : Set.of());
     }
 
     /** Like {@link #capacities(Placement)}, without the nodes of some hosts. */

@@ -74,8 +74,9 @@ public final class OutageOrder implements OrderRule {
         diagnostics.addAll(managerTurns.check(managers));
         ManagerShutdowns.check(context).ifPresent(diagnostics::add);
 
-        // If silent nodes fill the batch, the remaining turns are those of nodes that are out of service already.
+        // If silent nodes fill the batch, the remaining turns go one at a time.
         int batch = Math.toIntExact(Math.max(1, UnbearableOutages.remainingBatch(context)));
+        UnbearableOutages.warnOfFullBatch(context, nodes.of(Turn.Kind.RESTART)).ifPresent(diagnostics::add);
         TurnSequence all = new TurnSequence(graph, preferredOrder(graph, context, nodes, batch));
         all.batches().forEach(turns -> snapshotBeforeDraining(graph, turns));
         if (diagnostics.stream().noneMatch(Diagnostic::isError)) {

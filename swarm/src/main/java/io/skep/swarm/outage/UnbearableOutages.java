@@ -7,6 +7,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -17,6 +18,7 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +57,23 @@ final class UnbearableOutages {
     static long remainingBatch(PlanContext context) {
         return SwarmSpec.desired(context).upgrade().batch()
                 - silentNodesInService(context).size();
+    }
+
+    /** Returns the hazard of restarts for which silent nodes leave no room. An apply has deferred them, and a command cannot. */
+    static Optional<Diagnostic> warnOfFullBatch(PlanContext context, List<Turn> restarts) {
+        List<Address> nodes = restarts.stream()
+                .map(Turn::node)
+                .filter(node ->
+                        isInService(context, node) && !context.silentHosts().contains(node.host()))
+                .toList();
+        if (nodes.isEmpty() || remainingBatch(context) >= 1) {
+            return Optional.empty();
+        }
+        return Optional.of(ClusterWarnings.BATCH_EXCEEDED.about(
+                nodes,
+                "There is no answer from " + names(silentNodesInService(context)) + ". The restart of " + names(nodes)
+                        + " takes one more node out of service than that, and upgrade.batch is "
+                        + SwarmSpec.desired(context).upgrade().batch() + "."));
     }
 
     private static List<Address> silentNodesInService(PlanContext context) {

@@ -90,12 +90,14 @@ public final class GraphCheck implements OrderRule {
             return Optional.empty();
         }
         long batch = SwarmSpec.desired(context).upgrade().batch();
+        // A command cannot wait for silent nodes, so it may go on with one node at a time.
+        long allowed = context.isCommand() ? Math.max(batch, silent.size() + 1L) : batch;
         int concurrent = Concurrency.of(counted) + silent.size();
         List<String> names = Stream.concat(counted.stream().map(Span::node), silent.stream())
                 .map(Address::label)
                 .distinct()
                 .toList();
-        if (Math.min(concurrent, names.size()) <= batch) {
+        if (Math.min(concurrent, names.size()) <= allowed) {
             return Optional.empty();
         }
         return Optional.of(concurrent + " of the nodes " + Wording.list(names, MAX_LISTED)

@@ -21,6 +21,14 @@ public final class ClusterWarnings {
                     + " is back. If it does not come back, the swarm needs `skep swarm recover`.",
             "Add a third manager first, or accept the warning if the pause does no harm.");
 
+    public static final WarningType BATCH_EXCEEDED = WarningType.hazard(
+            Risk.OUTAGE,
+            "batch-exceeded",
+            "More nodes are out of service than the batch allows",
+            "A node that does not answer counts against `upgrade.batch`. An apply defers the outages for which"
+                    + " that leaves no room. `skep restart` goes on, one node at a time.",
+            "Bring the silent node back first, or accept the warning if the other nodes can carry the load.");
+
     public static final WarningType ONLY_MANAGER_LOCKED = WarningType.hazard(
             Risk.LOCKOUT,
             "only-manager-locked",

@@ -1,5 +1,6 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -13,7 +14,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.SwarmType;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.service.ServiceType;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -15,7 +16,6 @@ import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
-import io.skep.swarm.fake.FakePlanContext;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

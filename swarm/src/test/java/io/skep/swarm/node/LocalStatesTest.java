@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
@@ -17,7 +18,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
@@ -14,7 +15,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;

@@ -3,6 +3,7 @@ package io.skep.swarm.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
@@ -10,7 +11,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.RenewAddresses;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
@@ -9,7 +10,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.RotateJoinTokens;

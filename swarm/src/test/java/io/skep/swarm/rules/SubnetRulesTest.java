@@ -3,6 +3,7 @@ package io.skep.swarm.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
@@ -12,7 +13,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.NetworkType;

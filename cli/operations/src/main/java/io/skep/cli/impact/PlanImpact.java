@@ -1,6 +1,7 @@
 package io.skep.cli.impact;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.EarlyPlanContext;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.effect.DrainPurpose;
@@ -75,7 +76,8 @@ public record PlanImpact(
     public static PlanImpact of(Plan plan) {
         PlanIndex index = new PlanIndex(plan);
         PlanEffects effects = index.effects();
-        SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
+        SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts())
+                .orElseGet(() -> SwarmImpact.of(new EarlyPlanContext(index)));
         List<Address> undrained = effects.subjects(Effect.EngineDown.class).stream()
                 .filter(host -> swarm.onlyNode() || !isDrainedMeanwhile(host, index))
                 .toList();

@@ -2,9 +2,9 @@ package io.skep.cli.impact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
@@ -22,7 +22,7 @@ class PlanImpactTest {
     private static PlanImpact impactOf(Entries spec) {
         ChangeSetting step =
                 new ChangeSetting(Address.parse("unit.vpn[\"a\"]"), spec, false, List.of(), List.of(), true);
-        List<Effect> effects = step.effects(new PlanIndex(planOf(List.of())));
+        List<Effect> effects = step.effects(new FakePlanContext());
         return PlanImpact.of(planOf(
                 List.of(new PlannedStep("unit.vpn/1", step, new TreeSet<>(), true, ResourceStatus.SETTLED, effects))));
     }

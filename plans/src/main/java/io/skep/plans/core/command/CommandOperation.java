@@ -11,6 +11,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.plan.DefaultPlanContext;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.plan.PlannedStep;
@@ -82,13 +83,13 @@ public final class CommandOperation {
                 .plus(rules.surveyChanges(cluster.view(), scope, changes))
                 .plus(rules.surveyCommand(cluster.view(), scope));
 
-        CommandPlanContext idle = new CommandPlanContext(inputs, surveys, chosen.exemptions(), PlanEffects.NONE);
+        PlanContext idle = DefaultPlanContext.ofCommand(inputs, surveys, chosen.exemptions(), PlanEffects.NONE);
         List<List<Node>> sequences = declareEffects(chosen, idle);
         PlanEffects effects = new PlanEffects(sequences.stream()
                 .flatMap(List::stream)
                 .flatMap(node -> node.effects().stream())
                 .toList());
-        CommandPlanContext acting = idle.withEffects(effects);
+        PlanContext acting = DefaultPlanContext.ofCommand(inputs, surveys, chosen.exemptions(), effects);
 
         // What the rules say even without steps is about the cluster. It must neither refuse this command nor clutter
         // its output.

@@ -7,77 +7,58 @@ import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** Gives resource types and order rules a read-only view of the whole plan while they plan their steps. */
+/**
+ * Gives resource types and order rules a read-only view of the whole plan while they plan their steps. A default method
+ * only derives its answer from the others.
+ */
 public interface PlanContext {
 
     /** Returns the addresses of a kind that will exist after the plan is applied. */
     SortedSet<Address> desiredAddresses(String kind);
 
     /** Returns the addresses of a kind in the topology or in the state, whether or not the plan covers them. */
-    default SortedSet<Address> addresses(String kind) {
-        return desiredAddresses(kind);
-    }
+    SortedSet<Address> addresses(String kind);
 
     /** Returns the providers' resources in the topology or in the state, whether or not the plan covers them. */
-    default List<Address> providerResources() {
-        return List.of();
-    }
+    List<Address> providerResources();
 
     /** Returns the result of a survey. There is none without a refresh, or if the survey failed. */
-    default <T extends Record> Optional<T> survey(Class<T> type) {
-        return Optional.empty();
-    }
+    <T extends Record> Optional<T> survey(Class<T> type);
 
     /**
      * Computes a fact about the whole plan and caches it by its type, because thousands of resources may ask for it.
-     * This default implementation has no cache.
      */
-    default <T extends Record> T once(Class<T> type, Supplier<T> fact) {
-        return fact.get();
-    }
+    <T extends Record> T once(Class<T> type, Supplier<T> fact);
 
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
 
     /** Returns the spec that the state holds for a resource. */
-    default Entries storedSpec(Address address) {
-        return Entries.NONE;
-    }
+    Entries storedSpec(Address address);
 
     /** Returns the outputs that the state holds for a resource. */
-    default Entries storedOutputs(Address address) {
-        return Entries.NONE;
-    }
+    Entries storedOutputs(Address address);
 
     /** Returns what a resource depends on in the topology. */
-    default SortedSet<Address> dependencies(Address address) {
-        return Collections.emptySortedSet();
-    }
+    SortedSet<Address> dependencies(Address address);
 
     /**
      * Returns what a resource depended on when it was last applied. For a resource that the plan imports, returns its
      * dependencies in the topology.
      */
-    default SortedSet<Address> storedDependencies(Address address) {
-        return Collections.emptySortedSet();
-    }
+    SortedSet<Address> storedDependencies(Address address);
 
     /** Returns the {@code lifecycle} block of a resource. */
-    default Lifecycle lifecycle(Address address) {
-        return Lifecycle.NONE;
-    }
+    Lifecycle lifecycle(Address address);
 
     /** Returns the source location of a resource; empty if it has no block of its own. */
-    default Optional<String> location(Address address) {
-        return Optional.empty();
-    }
+    Optional<String> location(Address address);
 
     /** Formats a resource for a message, with its location if it has one: {@code service.web (main.hcl:7:1)}. */
     default String describe(Address address) {
@@ -92,27 +73,20 @@ public interface PlanContext {
      * Returns the hosts in the state whose machines did not answer the refresh, including those that the plan destroys
      * or replaces.
      */
-    default SortedSet<Address> silentHosts() {
-        return Collections.emptySortedSet();
-    }
+    SortedSet<Address> silentHosts();
 
     /**
      * Returns the silent hosts that the plan works around, and for which changes are deferred. That excludes a host
-     * whose machine the plan creates, replaces or removes. There are none in a destroy, or without a quorum.
+     * whose machine the plan creates, replaces or removes. There are none in a destroy, or without a quorum. A command
+     * defers nothing, and works around every silent host that it does not reboot.
      */
-    default SortedSet<Address> awaitedHosts() {
-        return Collections.emptySortedSet();
-    }
+    SortedSet<Address> awaitedHosts();
 
     /** Returns whether a service's image may come from an archive that the nodes preload. Known while an engine is unreachable. */
-    default boolean mayUsePreloadedImage(Address service) {
-        return false;
-    }
+    boolean mayUsePreloadedImage(Address service);
 
     /** Returns whether a resource's change is deferred. The plan then treats it as unchanged, with its stored spec. */
-    default boolean isDeferred(Address address) {
-        return false;
-    }
+    boolean isDeferred(Address address);
 
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
@@ -120,57 +94,39 @@ public interface PlanContext {
     /**
      * Returns whether {@code -replace} names a resource. If the resource does not exist, its change is still a create.
      */
-    default boolean isReplacementRequested(Address address) {
-        return false;
-    }
+    boolean isReplacementRequested(Address address);
 
     /**
      * Returns whether {@code -erase-volumes} is set. A destroyed volume then leaves neither an old copy nor a last
      * backup.
      */
-    default boolean erasesVolumes() {
-        return false;
-    }
+    boolean erasesVolumes();
 
     /** Returns whether {@code -lost} names a host: it does not answer, and the user gives up what is on it. */
-    default boolean isLost(Address host) {
-        return false;
-    }
+    boolean isLost(Address host);
 
     /**
      * Returns whether a command such as {@code drain} has chosen the steps. The plan then has no changes, and runs at once.
      */
-    default boolean isCommand() {
-        return false;
-    }
+    boolean isCommand();
 
     /** Returns whether the command that chose the steps sets a safeguard aside. */
-    default boolean isExempt(Exemption exemption) {
-        return false;
-    }
+    boolean isExempt(Exemption exemption);
 
     /** Returns whether the topology includes a Terraform root module, by {@code terraform_files}. */
-    default boolean readsTerraformFiles() {
-        return false;
-    }
+    boolean readsTerraformFiles();
 
     /** Returns the steps that create or update a provider's resource, from its {@link Deciding.Decision}. */
-    default List<Step> decidedSteps(Address address) {
-        return List.of();
-    }
+    List<Step> decidedSteps(Address address);
 
     /**
      * Returns whether a resource is in the state, or will be imported into it before the first step. The real object
      * need not exist.
      */
-    default boolean isStored(Address address) {
-        return false;
-    }
+    boolean isStored(Address address);
 
     /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
-    default boolean isPending(Address address) {
-        return false;
-    }
+    boolean isPending(Address address);
 
     /** Returns how a resource that exists differs from its spec, even if it is not in the state and so is planned as a create. */
     default List<Difference> differences(Address address) {
@@ -181,9 +137,7 @@ public interface PlanContext {
      * Returns the VMs that Terraform providers create for hosts. Each VM is listed under its host's address, and again
      * under the address of each provider resource that belongs to the VM.
      */
-    default SortedMap<Address, ProvidedMachine> providedMachines() {
-        return Collections.emptySortedMap();
-    }
+    SortedMap<Address, ProvidedMachine> providedMachines();
 
     /** Returns whether the plan destroys or restarts the provider's VM that a host runs on. */
     default boolean interruptsProvidedMachine(Address host) {
@@ -196,9 +150,7 @@ public interface PlanContext {
      * Returns the effects of all steps. Only order rules can use this method: resource types and steps are consulted
      * before the effects are known.
      */
-    default PlanEffects effects() {
-        return PlanEffects.NONE;
-    }
+    PlanEffects effects();
 
     /**
      * Returns the attributes of a resource before the apply, or empty if it does not exist. If the resource could not

@@ -9,11 +9,14 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.survey.SurveyResults;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -35,22 +38,24 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The {@link PlanContext} that resource types and order rules receive. It holds the specs of the desired resources and
- * the changes of the selected ones; a resource that is not selected keeps its stored spec. Not thread-safe.
+ * The {@link PlanContext} that resource types and order rules receive, in a plan and in a command. It holds the specs of
+ * the desired resources and the changes of the selected ones; a resource that is not selected keeps its stored spec. Not
+ * thread-safe.
  */
-final class DefaultPlanContext implements PlanContext {
+public final class DefaultPlanContext implements PlanContext {
     private final PlanInputs inputs;
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
     private final SortedSet<Address> silentHosts;
-    private final SortedSet<Address> awaitedHosts;
+    private final Set<Exemption> exemptions;
     private final Set<Address> deferred;
     private final SurveyResults surveys;
     private final Decisions decisions;
     private final boolean readsTerraformFiles;
     private final PriorDependencies priorDependencies;
     private final RefreshCache facts = new RefreshCache();
+    private SortedSet<Address> awaitedHosts;
     private Optional<PlanEffects> effects = Optional.empty();
     private Optional<SortedMap<Address, ProvidedMachine>> providedMachines = Optional.empty();
     /** Caches the addresses by kind, because types request them once for each of their resources. */
@@ -58,24 +63,61 @@ final class DefaultPlanContext implements PlanContext {
 
     DefaultPlanContext(
             PlanInputs inputs,
-            ChangePlanner planner,
-            SortedMap<Address, Change> changes,
+            Map<Address, Entries> specs,
+            Map<Address, Change> changes,
+            Decisions decisions,
             Set<Address> deferred,
             SurveyResults surveys,
-            boolean readsTerraformFiles) {
+            boolean readsTerraformFiles,
+            Set<Exemption> exemptions) {
+        this.exemptions = exemptions;
         this.readsTerraformFiles = readsTerraformFiles;
-        this.decisions = planner.decisions();
+        this.decisions = decisions;
         this.deferred = deferred;
         this.priorDependencies = new PriorDependencies(inputs);
         this.surveys = surveys;
         this.inputs = inputs;
-        this.specs = planner.specs();
+        this.specs = specs;
         this.changes = new HashMap<>(changes);
         this.addresses = inputs.addresses();
         SilentHosts silent = new SilentHosts(inputs);
         this.silentHosts = silent.all();
         this.awaitedHosts = Collections.unmodifiableSortedSet(
                 new TreeSet<>(silent.canBeWorkedAround() ? silent.remaining(this::change) : List.of()));
+    }
+
+    /** Returns the context of a command's plan, in which every resource stays as it is and only these effects happen. */
+    public static PlanContext ofCommand(
+            PlanInputs inputs, SurveyResults surveys, Set<Exemption> exemptions, PlanEffects effects) {
+        Map<Address, Entries> specs = new HashMap<>();
+        Map<Address, Change> changes = new HashMap<>();
+        inputs.desired().forEach((address, resource) -> {
+            specs.put(address, resource.spec());
+            changes.put(address, new Change.NoOp(address));
+        });
+        DefaultPlanContext context = new DefaultPlanContext(
+                inputs,
+                specs,
+                changes,
+                new Decisions(),
+                /* deferred= */ Set.of(),
+                surveys,
+                /* readsTerraformFiles= */ false,
+                exemptions);
+        context.effects = Optional.of(effects);
+        context.awaitedHosts = new TreeSet<>(context.silentHosts);
+        context.awaitedHosts.removeAll(effects.subjects(Effect.RestartsMachine.class));
+        return context;
+    }
+
+    @Override
+    public boolean isCommand() {
+        return inputs.options().mode() == PlanOptions.Mode.COMMAND;
+    }
+
+    @Override
+    public boolean isExempt(Exemption exemption) {
+        return exemptions.contains(exemption);
     }
 
     @Override

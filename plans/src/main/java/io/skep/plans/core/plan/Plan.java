@@ -214,7 +214,7 @@ public record Plan(
      * was saved in a format without effects.
      */
     Plan withDeclaredEffects() {
-        PlanContext context = new PlanIndex(this);
+        PlanContext context = new EarlyPlanContext(new PlanIndex(this));
         List<PlannedStep> declared = steps.stream()
                 .map(planned -> planned.withEffects(planned.step().effects(context)))
                 .toList();

@@ -185,11 +185,13 @@ final class PlanDraft {
     private DefaultPlanContext contextOf(SortedMap<Address, Change> changes) {
         return new DefaultPlanContext(
                 inputs,
-                planner,
+                planner.specs(),
                 changes,
+                planner.decisions(),
                 Set.copyOf(deferrals.keySet()),
                 surroundings.surveys(),
-                surroundings.readsTerraformFiles());
+                surroundings.readsTerraformFiles(),
+                /* exemptions= */ Set.of());
     }
 
     /** Returns the silent hosts that stay, and the changes that the plan leaves out. */

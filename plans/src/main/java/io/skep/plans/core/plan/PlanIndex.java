@@ -3,7 +3,7 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
@@ -11,6 +11,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -18,10 +19,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Looks up what a finished plan says about a resource. It also serves as a {@link PlanContext}, which knows only the
- * resources that the plan covers.
+ * Looks up what a finished plan says about a resource. It knows only the resources that the plan covers.
  */
-public final class PlanIndex implements PlanContext {
+public final class PlanIndex {
 
     /** The fingerprint that a plan stores for every unreachable resource, whatever the reason. */
     private static final String UNREACHABLE =
@@ -41,7 +41,6 @@ public final class PlanIndex implements PlanContext {
         return plan;
     }
 
-    @Override
     public SortedSet<Address> addresses(String kind) {
         return plan.changes().stream()
                 .map(Change::address)
@@ -54,7 +53,6 @@ public final class PlanIndex implements PlanContext {
         return changes.containsKey(address);
     }
 
-    @Override
     public Change change(Address address) {
         return changes.getOrDefault(address, new Change.NoOp(address));
     }
@@ -73,36 +71,36 @@ public final class PlanIndex implements PlanContext {
         };
     }
 
+    /** Returns what an update changes, or nothing for any other change. */
+    public List<Difference> differences(Address address) {
+        return change(address) instanceof Change.Update update ? update.differences() : List.of();
+    }
+
     public boolean wasUnreachable(Address address) {
         return UNREACHABLE.equals(plan.fingerprints().get(address))
                 || (address.is(Kinds.ENGINE) && silentHosts().contains(address.host()));
     }
 
     /** Returns only the silent hosts that stay, because a plan records no others. */
-    @Override
     public SortedSet<Address> silentHosts() {
         return new TreeSet<>(plan.omissions().silentHosts());
     }
 
-    @Override
     public SortedSet<Address> desiredAddresses(String kind) {
         return addresses(kind).stream()
                 .filter(address -> plan.desired().containsKey(address))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    @Override
     public Optional<Entries> spec(Address address) {
         return Optional.ofNullable(plan.desired().get(address)).map(Resource::spec);
     }
 
-    @Override
     public Observed observed(Address address) {
         Entries before = before(address);
         return before.entries().isEmpty() ? new Observed.Absent() : new Observed.Present(before, Entries.NONE);
     }
 
-    @Override
     public PlanEffects effects() {
         return effects;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -18,7 +19,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.Specs;
-import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
@@ -97,7 +97,7 @@ class RealEngineTest {
         List<DebugLog.Entry> calls = new CopyOnWriteArrayList<>();
         DebugLog.setSink(calls::add);
         try {
-            run(TYPE.createSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+            run(TYPE.createSteps(new Change.Create(ENGINE, spec, false), new FakePlanContext()));
         } finally {
             DebugLog.setSink(null);
         }
@@ -138,7 +138,7 @@ class RealEngineTest {
     void repeating_all_steps_changes_nothing() throws Exception {
         String before = host.exec("cat /etc/docker/daemon.json; pidof dockerd");
 
-        run(TYPE.createSteps(new Change.Create(ENGINE, stored, true), new StubPlanContext()));
+        run(TYPE.createSteps(new Change.Create(ENGINE, stored, true), new FakePlanContext()));
 
         assertThat(host.exec("cat /etc/docker/daemon.json; pidof dockerd")).isEqualTo(before);
     }
@@ -218,7 +218,7 @@ class RealEngineTest {
         host.exec("cd /root && apt-get -q download docker.io && dpkg --unpack docker.io_*.deb && rm docker.io_*.deb");
         assertThat(host.exec(state)).isEqualTo("unpacked");
 
-        run(TYPE.createSteps(new Change.Create(ENGINE, stored, true), new StubPlanContext()));
+        run(TYPE.createSteps(new Change.Create(ENGINE, stored, true), new FakePlanContext()));
 
         assertThat(host.exec(state)).isEqualTo("installed");
         assertThat(refreshPresent(stored).values()).isEqualTo(stored);
@@ -249,7 +249,7 @@ class RealEngineTest {
                 .map(name -> new Difference(name, before.get(name), desired.get(name), false))
                 .toList();
         assertThat(differences).isNotEmpty();
-        run(TYPE.updateSteps(new Change.Update(ENGINE, before, desired, differences), new StubPlanContext()));
+        run(TYPE.updateSteps(new Change.Update(ENGINE, before, desired, differences), new FakePlanContext()));
         stored = desired;
     }
 

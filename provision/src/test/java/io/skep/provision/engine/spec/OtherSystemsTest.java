@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -15,7 +16,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.Specs;
-import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.daemon.RecordingFile;
 import io.skep.provision.engine.daemon.Transcript;
 import io.skep.provision.engine.installer.EngineInstaller;
@@ -152,7 +152,7 @@ class OtherSystemsTest {
 
         run(
                 context,
-                new EngineType().createSteps(new Change.Create(ENGINE, initialSpec, false), new StubPlanContext()));
+                new EngineType().createSteps(new Change.Create(ENGINE, initialSpec, false), new FakePlanContext()));
         Observed observed = new EngineType()
                 .read(
                         context,

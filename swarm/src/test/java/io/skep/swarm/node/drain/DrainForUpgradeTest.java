@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -14,7 +15,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.OverlayProbe;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.skep.swarm.service.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceDocument;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -12,7 +13,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.ServiceDocument;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
@@ -17,7 +18,6 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceDocument;

@@ -73,6 +73,7 @@ public abstract class PowerCommand extends TopologyCommand {
             description = {
                 "Drain and reboot hosts, in the order of an upgrade.",
                 "Waits for the services to recover before the next host. A host that was drained stays drained.",
+                "A node that does not answer counts against upgrade.batch, but one host can always restart.",
                 "Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."
             },
             footer = "  skep restart worker-1 worker-2")

@@ -207,11 +207,16 @@ class CommandPlansTest extends FleetFixture {
     }
 
     @Test
-    void a_silent_worker_does_not_keep_another_from_restarting() throws IOException {
+    void a_silent_worker_fills_the_batch_but_does_not_keep_another_from_restarting() throws IOException {
         apply(TOPOLOGY);
         world.takeDown("w");
 
-        assertThat(succeed("restart", "u", "-strict", "-auto-approve")).contains("u is restarted.");
+        assertThat(unwrappedOutput(8, "restart", "u", "-strict", "-auto-approve"))
+                .contains("There is no answer from w.", "upgrade.batch is 1");
+        String restarted = succeed("restart", "u", "-auto-approve");
+
+        ExpectedWarnings.assertRaised(ClusterWarnings.BATCH_EXCEEDED, restarted);
+        assertThat(restarted).contains("u is restarted.");
     }
 
     @Test

@@ -1,28 +1,32 @@
-package io.skep.swarm.fake;
+package io.skep.plans.core.model;
 
-import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A {@link PlanContext} whose desired specs, observed states and changes are set by the test. */
+/** Builds the {@link PlanContext} of a first apply: there is no state, option or silent host, and only what the test adds. */
 public final class FakePlanContext implements PlanContext {
 
     private final TreeMap<Address, Entries> desired = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final TreeMap<Address, Change> changes = new TreeMap<>();
+    private final TreeMap<Address, String> locations = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
     private final List<Record> surveys = new ArrayList<>();
     private List<Effect> effects = List.of();
@@ -31,6 +35,13 @@ public final class FakePlanContext implements PlanContext {
     public FakePlanContext withDesired(Address address, Entries spec) {
         desired.put(address, spec);
         return this;
+    }
+
+    /** Adds a resource that the plan creates. */
+    public FakePlanContext withCreated(Resource resource) {
+        locations.put(resource.address(), resource.location());
+        return withDesired(resource.address(), resource.spec())
+                .withChange(new Change.Create(resource.address(), resource.spec(), /* resumed= */ false));
     }
 
     /** Sets the observed state of a resource. */
@@ -110,5 +121,110 @@ public final class FakePlanContext implements PlanContext {
                 .flatMap(Function.identity())
                 .filter(address -> address.is(kind))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public List<Address> providerResources() {
+        return List.of();
+    }
+
+    @Override
+    public <T extends Record> T once(Class<T> type, Supplier<T> fact) {
+        return fact.get();
+    }
+
+    @Override
+    public Entries storedSpec(Address address) {
+        return Entries.NONE;
+    }
+
+    @Override
+    public Entries storedOutputs(Address address) {
+        return Entries.NONE;
+    }
+
+    @Override
+    public SortedSet<Address> dependencies(Address address) {
+        return Collections.emptySortedSet();
+    }
+
+    @Override
+    public SortedSet<Address> storedDependencies(Address address) {
+        return Collections.emptySortedSet();
+    }
+
+    @Override
+    public Lifecycle lifecycle(Address address) {
+        return Lifecycle.NONE;
+    }
+
+    @Override
+    public Optional<String> location(Address address) {
+        return Optional.ofNullable(locations.get(address)).filter(location -> !location.isEmpty());
+    }
+
+    @Override
+    public SortedSet<Address> silentHosts() {
+        return Collections.emptySortedSet();
+    }
+
+    @Override
+    public SortedSet<Address> awaitedHosts() {
+        return Collections.emptySortedSet();
+    }
+
+    @Override
+    public boolean isDeferred(Address address) {
+        return false;
+    }
+
+    @Override
+    public boolean isReplacementRequested(Address address) {
+        return false;
+    }
+
+    @Override
+    public boolean erasesVolumes() {
+        return false;
+    }
+
+    @Override
+    public boolean isLost(Address host) {
+        return false;
+    }
+
+    @Override
+    public boolean isCommand() {
+        return false;
+    }
+
+    @Override
+    public boolean isExempt(Exemption exemption) {
+        return false;
+    }
+
+    @Override
+    public boolean readsTerraformFiles() {
+        return false;
+    }
+
+    @Override
+    public List<Step> decidedSteps(Address address) {
+        return List.of();
+    }
+
+    @Override
+    public boolean isStored(Address address) {
+        return false;
+    }
+
+    @Override
+    public SortedMap<Address, ProvidedMachine> providedMachines() {
+        return Collections.emptySortedMap();
+    }
+
+    @Override
+    public boolean mayUsePreloadedImage(Address service) {
+        return false;
     }
 }
