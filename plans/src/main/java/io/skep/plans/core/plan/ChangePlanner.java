@@ -1,7 +1,7 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.deferral.RevivedHosts;
 import io.skep.plans.core.deferral.SilentHosts;
-import io.skep.plans.core.deferral.StoppedHosts;
 import io.skep.plans.core.diff.ForeignObjects;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.LifecycleGuard;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <li>If a dependency is replaced, the dependents that cannot exist without it are replaced too.
  * <li>A change that an earlier run did not finish is repeated even if no difference is observed, because a step may
  *   have effects that cannot be observed.
- * <li>A resource that cannot be read because its host is silent, or is stopped until this plan starts it, is compared with its recorded values.
+ * <li>A resource that cannot be read because its host is silent, or its machine or engine is down until this plan starts it, is compared with its recorded values.
  * <li>Any other unreachable resource is an error, unless this plan changes one of its dependencies, which may be the cause. In
  *   that case, a pending resource is created or updated again, and a settled one is left for the next plan. It is still
  *   an error if the resource must survive the replacement of a dependency, because that requires access to it.
@@ -217,7 +217,7 @@ final class ChangePlanner {
                 .filter(_ -> inputs.desired(address).stream()
                         .flatMap(resource -> recreatedDependencies(resource, Coupling.REPLACED).stream())
                         .noneMatch(dependency -> dependency.is(Kinds.HOST)))
-                .or(() -> new StoppedHosts(inputs, changes).recorded(address))
+                .or(() -> new RevivedHosts(inputs, changes).recorded(address))
                 .map(Observed.class::cast)
                 .orElseGet(() -> inputs.observed(address, spec));
     }
@@ -245,9 +245,10 @@ final class ChangePlanner {
 
     private Change planDesired(Address address, Entries spec, Resource resource) {
         boolean dependencyRecreated = isAffectedByRecreation(resource);
-        if (new StoppedHosts(inputs, changes).recorded(address).isPresent()) {
+        RevivedHosts revived = new RevivedHosts(inputs, changes);
+        if (revived.recorded(address).isPresent()) {
             unrefreshed.add(address);
-            diagnostics.put(address, UnreachableResources.notRefreshed(address, "its host is stopped"));
+            diagnostics.put(address, UnreachableResources.notRefreshed(address, revived.whyUnread(address)));
         }
         return switch (observed(address, spec)) {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
