@@ -2,13 +2,9 @@ package io.skep.provision;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
-import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
@@ -25,12 +21,10 @@ import io.skep.provision.engine.rules.RollbackWarning;
 import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortSurvey;
 import io.skep.provision.firewall.ClosedPortWarning;
-import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.FirewallType;
 import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.firewall.LateFirewallWarning;
 import io.skep.provision.firewall.MemberType;
-import io.skep.provision.firewall.UnitOpenings;
 import io.skep.provision.login.LoginCheck;
 import io.skep.provision.login.Logins;
 import io.skep.provision.setting.ResticCheck;
@@ -48,7 +42,6 @@ import io.skep.provision.timer.NewestBackups;
 import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
-import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.EnginesBeforeClients;
 import io.skep.provision.tls.SigningKeyRule;
@@ -59,9 +52,6 @@ import io.skep.provision.wireguard.TunnelsAroundMembership;
 import io.skep.provision.wireguard.WireGuardBlock;
 import io.skep.provision.wireguard.WireGuardType;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Lists the resource types, block types and ordering rules that the provision module contributes. */
@@ -140,41 +130,5 @@ public final class ProvisionTypes {
     /** Returns what a plan records about its consequences. */
     public static List<Forecast> forecasts() {
         return List.of(new RestartCauses(), new ClosedPortSurvey(), new NewestBackups());
-    }
-
-    /**
-     * Adds the resources and dependencies that follow from several blocks together. Every engine
-     * that has a certificate depends on the certificate authority. If the topology does not
-     * configure that authority, it is added with default settings. Firewalls get the ports and
-     * members of the swarm.
-     */
-    public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
-        TreeMap<Address, Resource> result = new TreeMap<>(resources);
-        Optional<Value> rotation = TlsBlock.serversRotation(resources);
-        result.replaceAll((address, resource) -> address.kind().equals(EngineType.KIND)
-                ? EngineType.withCertificateAuthority(resource, rotation)
-                : resource);
-        boolean needsAuthority = result.values().stream()
-                .anyMatch(resource -> resource.dependencies().contains(CertificateAuthority.ADDRESS));
-        if (needsAuthority && !result.containsKey(CertificateAuthority.ADDRESS)) {
-            TlsBlock.defaultResources().forEach(resource -> result.put(resource.address(), resource));
-        }
-        UnitOpenings.moveToFirewalls(result);
-        FirewallBlock.addImpliedResources(result);
-        return result;
-    }
-
-    /**
-     * Returns the resources with the timers that prune engines and start scheduled jobs.
-     *
-     * @param services the names of the topology's services in the swarm
-     * @param schedules the schedule of each scheduled job, by the job's name in the swarm
-     */
-    public static SortedMap<Address, Resource> withTimers(
-            SortedMap<Address, Resource> resources, List<String> services, Entries schedules) {
-        TreeMap<Address, Resource> result = new TreeMap<>(resources);
-        PruneType.addTo(result, services);
-        JobTimersType.addTo(result, schedules);
-        return result;
     }
 }

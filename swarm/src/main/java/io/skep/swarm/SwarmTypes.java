@@ -2,13 +2,10 @@ package io.skep.swarm;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.hook.OutageSteps;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.backup.AbandonedBackups;
 import io.skep.swarm.backup.LastBackupsFirst;
 import io.skep.swarm.backup.RetentionSurvey;
@@ -18,12 +15,10 @@ import io.skep.swarm.bind.MissingBindSources;
 import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.BuildsBeforeDisruptions;
 import io.skep.swarm.build.ImageBlock;
-import io.skep.swarm.build.ImagePlacement;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
-import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.DeclaredVolumeType;
@@ -45,11 +40,8 @@ import io.skep.swarm.impact.UnpinnedVolumes;
 import io.skep.swarm.keep.KeptImagesAfterReleases;
 import io.skep.swarm.keep.KeptImagesType;
 import io.skep.swarm.legacy.LegacyType;
-import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.network.ConfigNetworkType;
-import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.network.SuccessorNames;
 import io.skep.swarm.network.UnmanagedNetworkUsers;
@@ -95,10 +87,6 @@ import io.skep.swarm.stack.RenamedStacks;
 import io.skep.swarm.stack.StackBlock;
 import io.skep.swarm.verify.GraphCheck;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -247,41 +235,5 @@ public final class SwarmTypes {
                 VolumeImpact.FORECAST,
                 new RetentionSurvey(),
                 new SuccessorNames());
-    }
-
-    /**
-     * Returns the resources with the defaults and dependencies that span several blocks.
-     *
-     * <p>If there are nodes but no {@code swarm} block, a swarm with default settings is added. The swarm depends on
-     * the engines of its managers, so that they are refreshed before it. Config networks that list no hosts are placed
-     * on every node. Services without logging settings inherit those of the {@code swarm} block.
-     */
-    public static SortedMap<Address, Resource> withDefaults(SortedMap<Address, Resource> resources) {
-        TreeMap<Address, Resource> completed = new TreeMap<>(resources);
-        List<Resource> nodes = resources.values().stream()
-                .filter(resource -> resource.address().is(Kinds.NODE))
-                .toList();
-        if (!nodes.isEmpty()) {
-            completed.putIfAbsent(Cluster.ADDRESS, SwarmBlock.defaultResource());
-        }
-        completed.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> {
-            TreeSet<Address> dependencies = new TreeSet<>(swarm.dependencies());
-            nodes.stream()
-                    .filter(node -> NodeSpec.of(node.spec()).isManager())
-                    .forEach(node -> dependencies.add(node.address().engine()));
-            return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
-        });
-        // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.
-        boolean autolockConfigured = Optional.ofNullable(completed.get(Cluster.ADDRESS))
-                .flatMap(swarm -> SwarmSpec.of(swarm.spec()).autolock().known())
-                .isPresent();
-        if (autolockConfigured) {
-            nodes.forEach(node -> completed.put(node.address(), NodeType.requireUnlocked(node)));
-        }
-        ConfigNetworks.applyDefaults(completed);
-        SwarmBlock.applyDefaultLogging(completed);
-        ImagePlacement.applyTo(completed);
-        KeptImagesType.addTo(completed);
-        return completed;
     }
 }

@@ -17,8 +17,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import io.skep.swarm.build.BuilderSetup;
+import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.node.SwarmOfNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -134,10 +136,12 @@ class SwarmTypesTest {
                     Address.of("host", name), Fleet.spec(name.equals("a") ? "manager" : "worker"), "");
             resources.put(node.address(), node);
         }
-        Resource swarm =
-                Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(Cluster.ADDRESS));
+        SwarmOfNodes.addTo(resources);
+        Resource swarm = Objects.requireNonNull(resources.get(Cluster.ADDRESS));
         assertThat(swarm.dependencies()).containsExactly(Address.of("engine", "a"));
-        assertThat(SwarmTypes.withDefaults(new TreeMap<>())).isEmpty();
+        resources.clear();
+        SwarmOfNodes.addTo(resources);
+        assertThat(resources).isEmpty();
     }
 
     @Test
@@ -158,10 +162,10 @@ class SwarmTypesTest {
             resources.put(each.address(), each);
         }
 
-        Map<Address, Resource> completed = SwarmTypes.withDefaults(resources);
+        SwarmBlock.applyDefaultLogging(resources);
 
-        assertThat(spec(completed, "plain").get("log")).isEqualTo(defaultLog);
-        assertThat(spec(completed, "own").get("log")).isEqualTo(serviceLog);
+        assertThat(spec(resources, "plain").get("log")).isEqualTo(defaultLog);
+        assertThat(spec(resources, "own").get("log")).isEqualTo(serviceLog);
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         assertThat(new ResourceUpdateFixture(
                                 fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("log", serviceLog))

@@ -29,9 +29,6 @@ public final class Kinds {
     public static final String VOLUME = "volume";
     public static final String BACKUP = "backup";
 
-    /** The label of the {@code package} block that gives every node what a volume's move needs. */
-    public static final String RSYNC_PACKAGE = "skep_rsync";
-
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
     public static final String IMAGE = "image";

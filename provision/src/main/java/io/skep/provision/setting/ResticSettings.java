@@ -1,12 +1,12 @@
 package io.skep.provision.setting;
 
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SelectedHosts.Candidate;
 import io.skep.provision.setting.core.SettingControls;
-import io.skep.provision.setting.kind.PackageSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +35,7 @@ final class ResticSettings {
      * the user declares it.
      */
     static boolean isPackage(Address setting) {
-        return PackageSetting.programOf(setting.block().toString())
-                .filter("restic"::equals)
-                .isPresent();
+        return setting.block().equals(ImpliedPackage.RESTIC.address());
     }
 
     static boolean installsRestic(Address setting) {

@@ -1,7 +1,7 @@
 package io.skep.provision.timer;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -17,10 +17,7 @@ import io.skep.provision.engine.daemon.EngineFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The {@code ping} block of one timer. Its URLs are secrets, so each has a file beside the script, which only root reads.
@@ -31,22 +28,11 @@ public record TimerPing(String timer, List<String> path) {
     private static final String FUNCTION = Scripts.load(TimerPing.class, "ping.sh");
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
 
-    /** Installs curl on the nodes if anything pings. A block of the same name replaces this setting. */
-    public static Topology withCurl(Topology topology) {
+    /** Installs curl on the nodes if anything pings. */
+    public static void addCurl(SortedMap<Address, Resource> resources) {
         Optional<Resource> user =
-                topology.resources().values().stream().filter(TimerPing::pings).findFirst();
-        if (user.isEmpty()) {
-            return topology;
-        }
-        Address address = Address.of(Kinds.PACKAGE, "skep_curl");
-        Entries spec = Entries.NONE
-                .with("names", new Value.Unique(new TreeSet<>(Set.of("curl"))))
-                .with("hosts", Values.texts(List.of("role=manager", "role=worker")))
-                .with("batch", Values.number(10));
-        SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.putIfAbsent(
-                address, new Resource(address, spec, new TreeSet<>(), user.get().location()));
-        return topology.with(resources);
+                resources.values().stream().filter(TimerPing::pings).findFirst();
+        user.ifPresent(resource -> ImpliedPackage.CURL.addToNodes(resources, resource.location()));
     }
 
     private static boolean pings(Resource resource) {

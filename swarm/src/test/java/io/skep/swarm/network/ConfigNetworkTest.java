@@ -13,7 +13,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
@@ -236,7 +235,8 @@ class ConfigNetworkTest {
         Address other = Address.of("network", "other");
         resources.put(other, resource("network.other", CONFIG_FROM_SPEC.with("config_from", Values.text("elsewhere"))));
 
-        Map<Address, Resource> completed = SwarmTypes.withDefaults(resources);
+        Map<Address, Resource> completed = new TreeMap<>(resources);
+        ConfigNetworks.applyDefaults(completed);
 
         assertThat(completed).containsKeys(LAN, NET, other);
         Resource lan = Objects.requireNonNull(completed.get(LAN));

@@ -14,10 +14,10 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.node.SwarmOfNodes;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.node.membership.RemoveNode;
@@ -117,7 +117,8 @@ class LockedManagersTest {
         resources.put(node.address(), node);
         Entries swarm = Entries.NONE.with("autolock", Values.bool(autolock));
         resources.put(Cluster.ADDRESS, new Resource(Cluster.ADDRESS, swarm, new TreeSet<>(), ""));
-        return Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(node.address()))
+        SwarmOfNodes.addTo(resources);
+        return Objects.requireNonNull(resources.get(node.address()))
                 .spec()
                 .entries()
                 .containsKey("locked");

@@ -12,13 +12,13 @@ import io.skep.drivers.provider.CloudInitType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.rules.CloudFirewall;
 import io.skep.drivers.rules.HostRules;
-import io.skep.drivers.rules.ImpliedHostImports;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Declared;
+import io.skep.plans.core.config.Implication;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -49,17 +49,11 @@ import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallBlock;
-import io.skep.provision.setting.HostSettings;
 import io.skep.provision.timer.BackupType;
-import io.skep.provision.timer.TimerPing;
-import io.skep.provision.wireguard.TunnelResources;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.data.topology.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
-import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.PortFilter;
-import io.skep.swarm.service.block.ServiceBlock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,15 +189,11 @@ public record Components(
      * Returns a copy of the topology with the implied resources and default values that depend on more than one block.
      */
     public Topology withDerivedConfiguration(Topology declared, Diagnostics diagnostics) {
-        Topology related =
-                ServiceBlock.complete(ImpliedHostImports.add(declared), firewalls(declared.resources()), diagnostics);
-        Topology expanded =
-                HostSettings.expand(TimerPing.withCurl(DeclaredVolumes.complete(related, diagnostics)), diagnostics);
-        Topology topology = TunnelResources.complete(expanded, diagnostics);
-        SortedMap<Address, Resource> resources =
-                SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources()));
-        return topology.with(
-                ProvisionTypes.withTimers(resources, ServiceType.names(resources), ServiceType.schedules(resources)));
+        Topology topology = declared;
+        for (Implication implication : Implications.ALL) {
+            topology = implication.addTo(topology, diagnostics);
+        }
+        return topology;
     }
 
     /** Returns the kinds of firewall that can close a port of the hosts among these resources. */

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Diffing;
@@ -256,7 +257,7 @@ final class TargetSelection {
      * separately.
      */
     private boolean installsRsync(Address address, SortedSet<Address> selected) {
-        return address.block().equals(Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE))
+        return address.block().equals(ImpliedPackage.RSYNC.address())
                 && changes.get(address) instanceof Change.Create
                 && needsNoOtherChange(address, selected);
     }

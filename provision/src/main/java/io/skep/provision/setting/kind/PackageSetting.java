@@ -5,6 +5,7 @@ import static io.skep.plans.schema.Attribute.required;
 import static io.skep.provision.setting.core.SettingKind.FLAG;
 import static io.skep.provision.setting.core.SettingKind.SET;
 
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
@@ -80,8 +81,9 @@ public record PackageSetting(
      * installed by hand counts as installed.
      */
     public static Optional<String> programOf(String block) {
-        return Stream.of("rsync", "restic", "curl")
-                .filter(program -> block.equals(Kinds.PACKAGE + ".skep_" + program))
+        return Stream.of(ImpliedPackage.values())
+                .filter(implied -> block.equals(implied.address().toString()))
+                .map(ImpliedPackage::program)
                 .findFirst();
     }
 

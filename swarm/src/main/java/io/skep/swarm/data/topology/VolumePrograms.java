@@ -1,13 +1,13 @@
 package io.skep.swarm.data.topology;
 
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.volume.LocalVolumeSpec;
@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 /** Derives the host settings that install rsync and restic for declared volumes. */
 public final class VolumePrograms {
 
-    private static final Address RSYNC = Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE);
-    private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
-
     private VolumePrograms() {}
 
     /** Adds the settings to the resources, and makes the volumes' backups depend on restic. */
@@ -33,7 +30,7 @@ public final class VolumePrograms {
                 .toList();
         // Any node may have to stand in for a volume's host, and a manager lists the snapshots when that host is lost.
         String location = volumes.getFirst().location();
-        install(resources, RSYNC, "rsync", List.of("role=manager", "role=worker"), location);
+        ImpliedPackage.RSYNC.addToNodes(resources, location);
         if (backedUp.isEmpty()) {
             return;
         }
@@ -42,10 +39,8 @@ public final class VolumePrograms {
                 .map(volume -> ignoresHost(directives.lifecycle(volume.address()))
                         ? "role=worker"
                         : LocalVolumeSpec.of(volume.spec()).hostAddress().toString());
-        install(
+        ImpliedPackage.RESTIC.addTo(
                 resources,
-                RESTIC,
-                "restic",
                 Stream.concat(Stream.of("role=manager"), hosts.distinct()).toList(),
                 location);
         // The hosts that a restic block selects are taken off the package when the settings are expanded.
@@ -55,7 +50,7 @@ public final class VolumePrograms {
         for (Resource volume : backedUp) {
             resources.computeIfPresent(volume.address().as(Kinds.BACKUP), (address, backup) -> {
                 SortedSet<Address> dependencies = new TreeSet<>(backup.dependencies());
-                dependencies.add(RESTIC);
+                dependencies.add(ImpliedPackage.RESTIC.address());
                 dependencies.addAll(archives);
                 return new Resource(address, backup.spec(), dependencies, backup.location());
             });
@@ -71,21 +66,9 @@ public final class VolumePrograms {
         Entries spec = context.change(setting) instanceof Change.Delete delete
                 ? delete.before()
                 : context.spec(setting).orElse(Entries.NONE);
-        return (setting.is(Kinds.RESTIC) || Set.of(RSYNC, RESTIC).contains(setting.block()))
+        return (setting.is(Kinds.RESTIC)
+                        || Set.of(ImpliedPackage.RSYNC.address(), ImpliedPackage.RESTIC.address())
+                                .contains(setting.block()))
                 && spec.get(Kinds.HOST).equals(Values.text(host.toString()));
-    }
-
-    private static void install(
-            SortedMap<Address, Resource> resources,
-            Address address,
-            String program,
-            List<String> hosts,
-            String location) {
-        Entries spec = Entries.NONE
-                .with("names", new Value.Unique(new TreeSet<>(Set.of(program))))
-                .with("hosts", Values.texts(hosts))
-                .with("batch", Values.number(10));
-        // A block of the same name replaces this one, for hosts that get the program from elsewhere.
-        resources.putIfAbsent(address, new Resource(address, spec, new TreeSet<>(), location));
     }
 }

@@ -1,0 +1,54 @@
+package io.skep.cli.components;
+
+import static io.skep.plans.core.config.Implication.editing;
+
+import io.skep.drivers.rules.ImpliedHostImports;
+import io.skep.plans.core.config.Implication;
+import io.skep.provision.engine.EngineCertificates;
+import io.skep.provision.firewall.FirewallBlock;
+import io.skep.provision.firewall.UnitOpenings;
+import io.skep.provision.setting.HostSettings;
+import io.skep.provision.timer.JobTimersType;
+import io.skep.provision.timer.PruneType;
+import io.skep.provision.timer.TimerPing;
+import io.skep.provision.wireguard.TunnelResources;
+import io.skep.swarm.build.ImagePlacement;
+import io.skep.swarm.cluster.SwarmBlock;
+import io.skep.swarm.data.topology.DeclaredVolumes;
+import io.skep.swarm.keep.KeptImagesType;
+import io.skep.swarm.network.ConfigNetworks;
+import io.skep.swarm.node.SwarmOfNodes;
+import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.block.ServiceBlock;
+import java.util.List;
+
+/** Everything that skep adds to a topology, in the order in which it is added. Each entry sees what those before it added. */
+final class Implications {
+
+    static final List<Implication> ALL = List.of(
+            (topology, _) -> ImpliedHostImports.add(topology),
+            (topology, diagnostics) ->
+                    ServiceBlock.complete(topology, Components.firewalls(topology.resources()), diagnostics),
+
+            // These two add package blocks, which the next one expands into a resource for each host.
+            DeclaredVolumes::complete,
+            editing(TimerPing::addCurl),
+            HostSettings::expand,
+            TunnelResources::complete,
+            editing(EngineCertificates::addAuthority),
+
+            // The firewalls come after all that needs a port.
+            editing(UnitOpenings::moveToFirewalls),
+            editing(FirewallBlock::addImpliedResources),
+            editing(SwarmOfNodes::addTo),
+            editing(ConfigNetworks::applyDefaults),
+            editing(SwarmBlock::applyDefaultLogging),
+            editing(ImagePlacement::applyTo),
+            editing(KeptImagesType::addTo),
+
+            // Timers run on hosts, but are about services.
+            editing(resources -> PruneType.addTo(resources, ServiceType.names(resources))),
+            editing(resources -> JobTimersType.addTo(resources, ServiceType.schedules(resources))));
+
+    private Implications() {}
+}
