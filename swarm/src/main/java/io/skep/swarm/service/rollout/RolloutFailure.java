@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Builds the exception for a failed rollout, including the output of the task that failed last. */
 public final class RolloutFailure {
@@ -64,8 +66,8 @@ public final class RolloutFailure {
 
     /**
      * Returns the tasks that belong to this rollout, which are normally those with the current spec. After a rollback,
-     * the failed tasks no longer have that spec. Only the most recent failure is then certain to belong to this
-     * rollout, so only that task is returned.
+     * the previous release has that spec. Of the other tasks, only the most recent failure is then certain to belong to
+     * this rollout, so only that task is returned.
      */
     private static List<SwarmTask> candidates(EngineReader manager, SwarmService service)
             throws RemoteException, InterruptedException {
@@ -74,8 +76,12 @@ public final class RolloutFailure {
                     ? JobRun.read(manager, service).tasks()
                     : SwarmTask.upToDate(manager, service.id());
         }
+        Set<String> ofPreviousRelease = SwarmTask.upToDate(manager, service.id()).stream()
+                .map(SwarmTask::id)
+                .collect(Collectors.toSet());
         return SwarmTask.ofService(manager, service.id()).stream()
-                .filter(task -> taskError(task).isPresent())
+                .filter(task -> !ofPreviousRelease.contains(task.id())
+                        && taskError(task).isPresent())
                 .max(Comparator.comparingLong(SwarmTask::version))
                 .stream()
                 .toList();

@@ -57,6 +57,8 @@ final class RolloutMonitor {
     private final TreeMap<String, Set<String>> failedTasksByCause = new TreeMap<>();
     /** The message of the latest failure, by cause. */
     private final Map<String, String> failureMessages = new HashMap<>();
+    /** The causes that only tasks of the previous release had. They show after a rollback, and did not cause it. */
+    private final Set<String> causesOfPreviousRelease = new HashSet<>();
     /** When each task that has no node was first seen, by the task's name and scheduling error. */
     private final TreeMap<String, Instant> unschedulableSince = new TreeMap<>();
     /** When each task was first seen assigned to a node that had not begun to prepare it, by task ID. */
@@ -283,6 +285,9 @@ final class RolloutMonitor {
             // would make every failure look different.
             String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
             String key = slotOf(task) + ": " + task.state() + ": " + reason;
+            if (snapshot.updateState().startsWith("rollback") && !failedTasksByCause.containsKey(key)) {
+                causesOfPreviousRelease.add(key);
+            }
             failedTasksByCause.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
             failureMessages.put(key, taskName + ": " + task.state() + ": " + task.error());
         }
@@ -313,6 +318,9 @@ final class RolloutMonitor {
     private RolloutStatus failure(RolloutSnapshot snapshot, String outcome, String cause) {
         List<String> reasons = new ArrayList<>(stalledTasks);
         failedTasksByCause.forEach((key, tasks) -> {
+            if (outcome.equals("rolled-back") && causesOfPreviousRelease.contains(key)) {
+                return;
+            }
             String times = tasks.size() > 1 ? " (" + tasks.size() + " times)" : "";
             reasons.add(failureMessages.getOrDefault(key, key) + times);
         });

@@ -250,6 +250,18 @@ class RolloutMonitorTest {
     }
 
     @Test
+    void a_rollback_is_explained_by_the_tasks_of_the_new_release() {
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(updateSnapshot("updating", failedTask("new", 1, "No such image")), START);
+
+        RolloutStatus status = monitor.evaluate(
+                updateSnapshot("rollback_completed", failedTask("old", 1, "container not found"), runningTask("t2", 1)),
+                START);
+
+        assertThat(status.toString()).contains("No such image").doesNotContain("container not found");
+    }
+
+    @Test
     void a_stuck_update_counts_new_and_old_tasks_separately() {
         RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, List.of(), "paused", "said so", Map.of());
         assertThat(monitor(Set.of()).evaluate(stuck, START).toString())

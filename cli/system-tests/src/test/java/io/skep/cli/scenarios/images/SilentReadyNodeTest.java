@@ -77,6 +77,16 @@ class SilentReadyNodeTest extends FleetFixture {
         assertThat(unwrappedOutput(DEFERRED, "apply", "-auto-approve")).contains("Update service web");
     }
 
+    @Test
+    void a_node_whose_engine_the_apply_starts_gets_the_new_build_before_the_rollout() throws IOException {
+        world.stopEngine("w");
+        write("app/page", "2");
+
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve"))
+                .containsSubsequence("its engine is down", "Copy images to w", "Update service web");
+        assertNoChanges();
+    }
+
     /** The second apply finds the image on the other node already. */
     private void assertWaitsForNode(String service) {
         for (int run = 0; run < 2; run++) {
