@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.ImpliedPackage;
+import io.skep.plans.core.deferral.OmittedDependents;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Diffing;

@@ -1,4 +1,4 @@
-package io.skep.plans.core.plan;
+package io.skep.plans.core.deferral;
 
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  * Warns if {@code -target} or {@code -exclude} leaves out a resource that needs a change, while the plan changes one of
  * its dependencies. An example is a new secret without the service that uses it.
  */
-record OmittedDependents(PlanInputs inputs, SortedMap<Address, Change> changes, SortedSet<Address> selected) {
-    Optional<Diagnostic> warning() {
+public record OmittedDependents(PlanInputs inputs, SortedMap<Address, Change> changes, SortedSet<Address> selected) {
+    public Optional<Diagnostic> warning() {
         List<Address> omitted = inputs.state().resources().values().stream()
                 .filter(stored -> !selected.contains(stored.address()) && needsChange(stored.address()))
                 .filter(this::dependsOnPlannedChange)
