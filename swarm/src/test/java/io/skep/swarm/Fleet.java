@@ -2,12 +2,12 @@ package io.skep.swarm;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.SwarmType;

@@ -2,11 +2,11 @@ package io.skep.drivers.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.skep.provision.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

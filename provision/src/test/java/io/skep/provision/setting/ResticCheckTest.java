@@ -3,9 +3,9 @@ package io.skep.provision.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.Architecture;

@@ -4,10 +4,10 @@ import static io.skep.provision.setting.SettingsOnHost.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.warning.SettingWarnings;

@@ -4,12 +4,12 @@ import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.provision.setting.SettingReadings.Reading;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.SettingIntent;

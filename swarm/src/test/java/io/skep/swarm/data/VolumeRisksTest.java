@@ -3,10 +3,10 @@ package io.skep.swarm.data;
 import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

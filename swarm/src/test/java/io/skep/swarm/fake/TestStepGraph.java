@@ -1,11 +1,11 @@
 package io.skep.swarm.fake;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.FakePlanContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;

@@ -2,12 +2,12 @@ package io.skep.cli.impact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.ChangeSetting;

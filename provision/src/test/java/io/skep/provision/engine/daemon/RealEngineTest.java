@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -13,6 +12,7 @@ import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.FakePlanContext;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
@@ -12,6 +11,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

@@ -1,5 +1,10 @@
-package io.skep.plans.core.model;
+package io.skep.plans.testing;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
