@@ -52,6 +52,15 @@ record NovaServer(JsonNode json) {
         return condition() == Status.RUNNING;
     }
 
+    /** Returns whether the server is gone, although Nova still shows it. */
+    boolean isDeleted() {
+        return status().endsWith("DELETED");
+    }
+
+    boolean isBeingDeleted() {
+        return task().filter(task -> task.endsWith("deleting")).isPresent();
+    }
+
     String flavorId() {
         return json.at("/flavor/id").asString("");
     }

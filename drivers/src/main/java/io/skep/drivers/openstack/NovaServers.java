@@ -29,9 +29,14 @@ record NovaServers(OpenStackClient client) {
 
     private static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(300, Duration.ofSeconds(3));
 
-    /** Returns the host's server. A duplicate that has failed to launch does not hide it. */
+    /**
+     * Returns the host's server. A duplicate that has failed to launch does not hide it. One that is being deleted does not
+     * count, because a plan would take it for stopped, and miss that its successor is a new machine.
+     */
     Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
-        return findAll(tag).stream().min(Comparator.comparing(NovaServer::hasFailedToLaunch));
+        return findAll(tag).stream()
+                .filter(server -> !server.isBeingDeleted())
+                .min(Comparator.comparing(NovaServer::hasFailedToLaunch));
     }
 
     /**
@@ -76,6 +81,7 @@ record NovaServers(OpenStackClient client) {
     private List<NovaServer> listAll() throws RemoteException, InterruptedException {
         return client.list("/servers/detail", "servers").stream()
                 .map(NovaServer::new)
+                .filter(server -> !server.isDeleted())
                 .toList();
     }
 
@@ -87,6 +93,7 @@ record NovaServers(OpenStackClient client) {
         String pattern = URLEncoder.encode(prefix.replaceAll("[^A-Za-z0-9_-]", "."), StandardCharsets.UTF_8);
         return client.list("/servers/detail?name=" + pattern, "servers").stream()
                 .map(NovaServer::new)
+                .filter(server -> !server.isDeleted())
                 .filter(server -> server.name().startsWith(prefix))
                 .toList();
     }
@@ -231,7 +238,7 @@ record NovaServers(OpenStackClient client) {
     Optional<NovaServer> findById(String id) throws RemoteException, InterruptedException {
         return client.find("/servers/" + id)
                 .map(reply -> new NovaServer(reply.path("server")))
-                .filter(server -> !server.status().endsWith("DELETED"));
+                .filter(server -> !server.isDeleted());
     }
 
     /** Reads a server that is known to exist, although it may be too new for every read to show it. */

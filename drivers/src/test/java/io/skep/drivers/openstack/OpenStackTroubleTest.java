@@ -124,11 +124,21 @@ class OpenStackTroubleTest {
     }
 
     @Test
-    void a_server_that_is_being_deleted_gets_a_successor() throws Exception {
+    void a_server_that_is_being_deleted_is_absent_and_gets_a_successor() throws Exception {
         String id = driver.create(site, alpha).id();
         cloud.nova.startTask(id, "deleting", "DELETED");
 
-        assertThat(find().ready()).isFalse();
+        assertThat(driver.find(site, alpha)).isEmpty();
+        assertThat(driver.create(site, alpha).id()).isNotEqualTo(id);
+    }
+
+    @Test
+    void a_deleted_server_that_is_still_listed_is_absent_and_gets_a_successor() throws Exception {
+        String id = driver.create(site, alpha).id();
+        cloud.nova.server(id).put("status", "DELETED");
+        cloud.neutron.detachPorts(id);
+
+        assertThat(driver.find(site, alpha)).isEmpty();
         assertThat(driver.create(site, alpha).id()).isNotEqualTo(id);
     }
 

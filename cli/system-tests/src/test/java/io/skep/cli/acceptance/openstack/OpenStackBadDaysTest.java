@@ -118,6 +118,25 @@ class OpenStackBadDaysTest {
     }
 
     @Test
+    void a_server_that_is_still_being_deleted_is_planned_as_a_new_machine() throws Exception {
+        declare(SMALL);
+        applyAndExpectAnEmptyPlan();
+        String id = cloud.field(SHOW, "id");
+        // The deletion waits for the hypervisor, which the test holds for the time of a plan.
+        cloud.exec("systemctl kill --signal=STOP nova-compute");
+        try {
+            cloud.asMember("server delete " + id);
+            assertThat(skep.succeed("plan")).contains("host.a will be created");
+        } finally {
+            cloud.exec("systemctl kill --signal=CONT nova-compute");
+        }
+
+        applyAndExpectAnEmptyPlan();
+
+        assertThat(cloud.field(SHOW, "id")).isNotEqualTo(id);
+    }
+
+    @Test
     void a_server_that_finds_no_hypervisor_is_replaced_once_its_flavor_fits() throws Exception {
         declare("flavor = \"larger-than-the-host\"");
         assertThat(fail("apply")).contains("No valid host was found", "Choose another zone or flavor");
