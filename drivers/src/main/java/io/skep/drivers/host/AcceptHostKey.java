@@ -27,7 +27,8 @@ import java.util.function.Predicate;
  * <p>It is the host's first step. Once the host has an ID in the state, the step is done, and skep accepts no other key
  * for that machine.
  */
-public record AcceptHostKey(Address address, String name, Entries settings) implements Step.Harmless {
+public record AcceptHostKey(Address address, String name, Entries settings)
+        implements Step.Harmless, Step.OnResource, Step.Interruptible {
 
     /** Returns the step for a host that the plan creates, if it accepts new keys and its machine is new. */
     static Optional<Step> planFor(Address host, Entries after, PlanContext context) {
@@ -91,18 +92,8 @@ public record AcceptHostKey(Address address, String name, Entries settings) impl
     }
 
     @Override
-    public Address target() {
-        return address;
-    }
-
-    @Override
     public String title() {
         return "Accept the SSH host key of the new machine of " + name;
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

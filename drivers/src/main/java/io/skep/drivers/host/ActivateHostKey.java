@@ -16,21 +16,12 @@ import java.util.Optional;
  * connection. On most clouds, containers on the machine can read the user data, and with it the private key. So skep
  * replaces the first key before it installs an engine.
  */
-public record ActivateHostKey(Address address, String name) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record ActivateHostKey(Address address, String name)
+        implements Step.Harmless, Step.OnResource, Step.Interruptible {
 
     @Override
     public String title() {
         return "Switch " + name + " to its new SSH host key";
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -10,21 +10,11 @@ import io.skep.plans.text.value.Value.Entries;
  * Waits until a restarted host accepts SSH connections, so that the next plan can reach it. The resources on a host
  * that was down could not be refreshed, so the current plan may have no other step that connects to the host.
  */
-public record AwaitSsh(Address address, String name) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record AwaitSsh(Address address, String name) implements Step.Harmless, Step.OnResource, Step.Interruptible {
 
     @Override
     public String title() {
         return "Wait for host " + name;
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

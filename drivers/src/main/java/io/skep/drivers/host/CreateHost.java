@@ -27,12 +27,7 @@ import java.util.Set;
  * Creates or adopts a host, or completes one that is incomplete or stopped. Idempotent, because the driver searches for
  * the host first.
  */
-public record CreateHost(Address address, String driver, String name, Entries settings) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record CreateHost(Address address, String driver, String name, Entries settings) implements Step.OnResource {
 
     @Override
     public boolean changesOnlyItsHost() {

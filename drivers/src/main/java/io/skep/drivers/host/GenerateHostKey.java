@@ -14,21 +14,12 @@ import io.skep.plans.text.value.Value.Entries;
  * <p>{@link ActivateHostKey} then switches the SSH server to the new key. That is a separate step, so that the journal
  * already has the new public key if skep is killed during the switch.
  */
-public record GenerateHostKey(Address address, String name) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record GenerateHostKey(Address address, String name)
+        implements Step.Harmless, Step.OnResource, Step.Interruptible {
 
     @Override
     public String title() {
         return "Generate a new SSH host key on " + name;
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

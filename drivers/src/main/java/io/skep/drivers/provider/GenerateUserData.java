@@ -26,15 +26,10 @@ import java.util.Optional;
  * <p>Each run generates a different host key. Repeating the step after a crash is still safe,
  * because no VM gets the user data before the step's result is in the journal.
  */
-public record GenerateUserData(Address address, Entries spec) implements Step.Harmless {
+public record GenerateUserData(Address address, Entries spec) implements Step.Harmless, Step.OnResource {
 
     private record Spec(Optional<String> hostname, String user, List<String> parts) {
         private static final SpecReader<Spec> READER = SpecReader.of(Spec.class, CloudInitType.SCHEMA);
-    }
-
-    @Override
-    public Address target() {
-        return address;
     }
 
     @Override

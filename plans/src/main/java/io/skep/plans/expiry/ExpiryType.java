@@ -82,12 +82,7 @@ public final class ExpiryType implements ResourceType, Rehearsable {
     }
 
     /** Records the time from which a topology's lifetime is counted. */
-    record StartExpiry(Address address) implements Step.Harmless {
-
-        @Override
-        public Address target() {
-            return address;
-        }
+    record StartExpiry(Address address) implements Step.Harmless, Step.OnResource {
 
         @Override
         public String title() {

@@ -8,12 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
 
 /** Deletes an image archive that skep built. An archive that existed before is left in place. */
-record RemoveArchive(Address address, Entries spec) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+record RemoveArchive(Address address, Entries spec) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

@@ -13,18 +13,14 @@ import io.skep.plans.text.value.Value.Entries;
  *
  * @param stamp a value that is new for each drill, so that the host does not answer with the result of an earlier one
  */
-public record RunDrill(Address address, Address target, String volume, String stamp) implements Step.Harmless {
+public record RunDrill(Address address, Address target, String volume, String stamp)
+        implements Step.Harmless, Step.Interruptible {
     /** How drill.sh says that a new or restored volume awaits its first backup. */
     private static final String NO_SNAPSHOT = "the volume has no good snapshot yet";
 
     @Override
     public String title() {
         return "Run the drill of volume " + volume + " on " + target.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -19,12 +19,7 @@ import java.util.Optional;
  *
  * <p>Idempotent: the step decides what to do by comparing the CA file with the spec.
  */
-public record CreateAuthority(Address address, Entries spec) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record CreateAuthority(Address address, Entries spec) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

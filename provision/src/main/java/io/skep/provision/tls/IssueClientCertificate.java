@@ -21,12 +21,8 @@ import java.util.TreeSet;
  * @param replaceKey whether to replace the private key too
  */
 record IssueClientCertificate(
-        Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+        Address address, Entries spec, @JsonProperty("anew") boolean replaceKey)
+        implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

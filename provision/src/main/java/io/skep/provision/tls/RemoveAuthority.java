@@ -6,12 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes the CA's private keys. The remaining hosts no longer accept the certificates that it signed. */
-record RemoveAuthority(Address address) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+record RemoveAuthority(Address address) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

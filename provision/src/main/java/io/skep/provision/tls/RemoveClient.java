@@ -6,12 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes a client's files from the machine that runs skep. Copies of its certificate remain valid. */
-record RemoveClient(Address address) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+record RemoveClient(Address address) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

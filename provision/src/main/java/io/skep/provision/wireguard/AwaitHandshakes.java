@@ -15,18 +15,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Waits until a host has a tunnel to each peer that answers, so that a blocked port does not show as a join that hangs. */
-public record AwaitHandshakes(Address address, Address target) implements Step.Harmless {
+public record AwaitHandshakes(Address address, Address target) implements Step.Harmless, Step.Interruptible {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Override
     public String title() {
         return "Wait for the tunnels of " + target.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -36,7 +36,7 @@ import java.util.TreeMap;
  * @param prior the outputs of the previous build
  * @param revision how often the user has forced a rebuild
  */
-record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step {
+record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step.Interruptible {
     static final Platform SIMULATED_PLATFORM = Platform.parse("linux/amd64");
 
     @Override
@@ -51,11 +51,6 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                         .buildHost()
                         .map(host -> " on " + host.label())
                         .orElse("");
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     /** A build removes the older builds that no service needs, and trims the build cache. */

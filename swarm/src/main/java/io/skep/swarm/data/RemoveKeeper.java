@@ -10,12 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
  * Removes a volume's keeper: the idle container that mounts the volume, so that {@code docker volume prune} leaves it
  * alone. The data stays.
  */
-public record RemoveKeeper(Address address, Address host, String name) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record RemoveKeeper(Address address, Address host, String name) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

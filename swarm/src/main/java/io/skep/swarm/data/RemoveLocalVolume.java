@@ -20,12 +20,7 @@ import java.util.Optional;
  * @param erase false in the first step, which stops the volume's tasks and records that the data is
  *     given up; true in the second, which erases the data
  */
-public record RemoveLocalVolume(Address address, Address host, String name, boolean erase) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record RemoveLocalVolume(Address address, Address host, String name, boolean erase) implements Step.OnResource {
 
     @Override
     public String title() {

@@ -21,12 +21,7 @@ import java.util.stream.Stream;
  *     copy is only renamed, and a later step or apply takes it over.
  */
 public record RestoreOldCopy(Address address, Address host, String name, Address copyHost, String copy, boolean inPlace)
-        implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+        implements Step.OnResource {
 
     @Override
     public String title() {

@@ -20,17 +20,13 @@ import java.util.Optional;
  * @param rename false for the first step, and true for the second
  * @param cause an {@link OldCopy.Cause}, in lower case
  */
-public record RetireVolume(Address address, Address host, String name, boolean rename, String cause) implements Step {
+public record RetireVolume(Address address, Address host, String name, boolean rename, String cause)
+        implements Step.OnResource {
 
     static List<Step> steps(Address volume, Address host, String name, String cause) {
         Step release = new RetireVolume(volume, host, name, false, cause);
         Step keepAsOldCopy = new RetireVolume(volume, host, name, true, cause);
         return List.of(release, keepAsOldCopy);
-    }
-
-    @Override
-    public Address target() {
-        return address;
     }
 
     @Override

@@ -1,15 +1,9 @@
 package io.skep.swarm.document;
 
 import io.skep.plans.core.model.Step;
-import io.skep.plans.resource.Address;
 
 /** A step that acts on one object of the swarm, through any manager. */
-public interface ObjectStep extends Step {
-
-    @Override
-    default Address target() {
-        return address();
-    }
+public interface ObjectStep extends Step.OnResource {
 
     /** Returns the object's name in Docker. */
     default String dockerName() {

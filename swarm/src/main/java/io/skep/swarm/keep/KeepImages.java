@@ -1,8 +1,7 @@
 package io.skep.swarm.keep;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -22,20 +21,10 @@ import java.util.Map;
 import java.util.Set;
 
 /** Pulls the services' current images on a node, protects them from pruning, and then releases the earlier ones. */
-record KeepImages(Address address, Entries spec) implements ClusterStep.OnHost {
+record KeepImages(Address address, Entries spec) implements ClusterStep.OnHost, Step.Interruptible, Step.Removal {
     @Override
     public String title() {
         return "Keep images on " + address.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

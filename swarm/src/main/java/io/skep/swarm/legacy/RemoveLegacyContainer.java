@@ -2,7 +2,7 @@ package io.skep.swarm.legacy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
@@ -12,7 +12,6 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ import java.util.Optional;
  * @param roleName {@code manager} or {@code agent}
  */
 public record RemoveLegacyContainer(
-        Address address, @JsonProperty("part") String roleName) implements ClusterStep.OnHost {
+        Address address, @JsonProperty("part") String roleName) implements ClusterStep.OnHost, Step.Removal {
 
     @Override
     public String title() {
@@ -33,11 +32,6 @@ public record RemoveLegacyContainer(
     /** Returns the role of the container. */
     public LegacyRole role() {
         return LegacyRole.valueOf(roleName.toUpperCase(Locale.ROOT));
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

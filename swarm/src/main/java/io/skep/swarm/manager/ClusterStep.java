@@ -4,12 +4,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 
 /** A step that changes the swarm or a node through any manager. It excludes other steps on the same resource. */
-public interface ClusterStep extends Step {
-
-    @Override
-    default Address target() {
-        return address();
-    }
+public interface ClusterStep extends Step.OnResource {
 
     /** A step that works on one host, and so excludes other steps on that host. */
     interface OnHost extends Step {

@@ -245,7 +245,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
      * @param host the address of the host
      * @param name the Docker name of the network
      */
-    record RemoveConfigNetwork(Address address, String host, String name) implements Step {
+    record RemoveConfigNetwork(Address address, String host, String name) implements Step.Removal {
 
         @Override
         public Address target() {
@@ -255,11 +255,6 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         @Override
         public String title() {
             return "Remove config network " + name + " from " + target().label();
-        }
-
-        @Override
-        public List<Effect> effects(PlanContext context) {
-            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

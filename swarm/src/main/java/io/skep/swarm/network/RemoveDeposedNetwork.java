@@ -1,27 +1,20 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObjectStep;
-import java.util.List;
 import java.util.Optional;
 
 /** Removes the deposed networks of a resource. Its current network, if one was created, is kept. */
-public record RemoveDeposedNetwork(Address address) implements ObjectStep {
+public record RemoveDeposedNetwork(Address address) implements ObjectStep, Step.Removal {
 
     @Override
     public String title() {
         return "Remove network " + dockerName();
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -14,16 +13,11 @@ import java.util.List;
  * Removes the current network of a resource, even if its name has a suffix. Deposed networks are removed by their own
  * steps.
  */
-public record RemoveNetwork(Address address) implements ObjectStep {
+public record RemoveNetwork(Address address) implements ObjectStep, Step.Removal {
 
     @Override
     public String title() {
         return "Remove network " + dockerName();
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -1,32 +1,20 @@
 package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObjectStep;
-import java.util.List;
 import java.util.Optional;
 
 /** Removes the deposed secrets or configs of an address and keeps the object that replaced them. */
-public record RemoveDeposedContent(Address address) implements ObjectStep {
+public record RemoveDeposedContent(Address address) implements ObjectStep, Step.Interruptible, Step.Removal {
 
     @Override
     public String title() {
         return "Remove " + address.kind() + " " + dockerName();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

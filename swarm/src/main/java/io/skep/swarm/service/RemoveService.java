@@ -3,6 +3,7 @@ package io.skep.swarm.service;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.effect.TaskStop;
@@ -19,16 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
-public record RemoveService(Address address) implements ObjectStep {
+public record RemoveService(Address address) implements ObjectStep, Step.Interruptible {
 
     @Override
     public String title() {
         return "Remove service " + dockerName();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

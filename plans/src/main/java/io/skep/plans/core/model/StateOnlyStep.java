@@ -10,12 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
  * state.
  */
 public record StateOnlyStep(
-        Address address, @JsonProperty("forgotten") boolean forget) implements Step.Harmless {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+        Address address, @JsonProperty("forgotten") boolean forget) implements Step.Harmless, Step.OnResource {
 
     @Override
     public String title() {

@@ -28,6 +28,30 @@ public interface Step {
         }
     }
 
+    /** A step that excludes only the other steps on its own resource. */
+    interface OnResource extends Step {
+        @Override
+        default Address target() {
+            return address();
+        }
+    }
+
+    /** A step that mostly waits, so that the first stop request interrupts it. */
+    interface Interruptible extends Step {
+        @Override
+        default boolean isInterruptible() {
+            return true;
+        }
+    }
+
+    /** A step whose only effect is that it removes its resource's object, or parts of it, which hold no data. */
+    interface Removal extends Step {
+        @Override
+        default List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address()));
+        }
+    }
+
     /** Returns the address of the resource that this step changes. */
     Address address();
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param address the swarm node, which must not accept tasks until the check passes. The step belongs to the node, so
  *     every apply repeats it until it succeeds.
  */
-public record CheckContainerStart(Address address) implements StepOnHost, Step.Harmless {
+public record CheckContainerStart(Address address) implements StepOnHost, Step.Harmless, Step.Interruptible {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -29,11 +29,6 @@ public record CheckContainerStart(Address address) implements StepOnHost, Step.H
     @Override
     public String title() {
         return "Check that " + address.label() + " can start containers";
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
  * @param services the services to wait for, by name: those that worked when the plan was made. The value is
  *     {@link #STAYS} or {@link #CHANGES}.
  */
-public record AwaitTasks(Address address, Entries services) implements ClusterStep {
+public record AwaitTasks(Address address, Entries services) implements ClusterStep, Step.Interruptible {
 
     /** The plan leaves the service as it is, so its tasks must run on the new node. */
     private static final Value STAYS = Values.text("stays");
@@ -81,11 +81,6 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
     @Override
     public String title() {
         return "Wait until " + address.label() + " runs its tasks";
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

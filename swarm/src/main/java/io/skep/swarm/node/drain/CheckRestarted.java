@@ -2,6 +2,7 @@ package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -14,15 +15,10 @@ import java.util.List;
  *
  * @param observe how long to wait before checking a second time; empty to check only once
  */
-public record CheckRestarted(Address address, String observe) implements ClusterStep {
+public record CheckRestarted(Address address, String observe) implements ClusterStep, Step.Interruptible {
     @Override
     public String title() {
         return "Check the services after the restart of " + address.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

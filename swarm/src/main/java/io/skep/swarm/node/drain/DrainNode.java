@@ -3,6 +3,7 @@ package io.skep.swarm.node.drain;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
@@ -26,18 +27,13 @@ import java.util.Set;
  * Drains a node that is about to be removed or replaced, and waits until no task runs on it. A node that is down counts
  * as having no tasks, and the swarm's last node is not drained.
  */
-public record DrainNode(Address address) implements ClusterStep {
+public record DrainNode(Address address) implements ClusterStep, Step.Interruptible {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public String title() {
         return "Drain " + address.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -15,16 +16,11 @@ import java.util.List;
  * Gives tasks their long grace periods before a command reboots or stops a host that it does not drain. It may leave an active node
  * paused, as {@link GracePeriods#stopSlowTasks} explains.
  */
-public record StopSlowTasks(Address address) implements ClusterStep {
+public record StopSlowTasks(Address address) implements ClusterStep, Step.Interruptible {
 
     @Override
     public String title() {
         return "Stop the tasks with a long grace period on " + address.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override
