@@ -98,15 +98,11 @@ public final class SwarmTypes {
     private SwarmTypes() {}
 
     /**
-     * Returns the resource types {@code swarm node legacy_swarm config_network network secret config volume image node_images kept_images service}.
+     * Returns the module's resource types.
      *
      * @param outageSteps the steps that a node's engine needs around an outage
+     * @param deletesMachines accepts the names of the drivers that delete a host's machine with the host
      */
-    public static List<ResourceType> resources(OutageSteps outageSteps, BuilderSetup builderSetup) {
-        return resources(outageSteps, builderSetup, _ -> false, (_, _, _) -> List.of());
-    }
-
-    /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
     public static List<ResourceType> resources(
             OutageSteps outageSteps,
             BuilderSetup builderSetup,

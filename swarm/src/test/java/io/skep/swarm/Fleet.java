@@ -15,6 +15,7 @@ import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.NodeType;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class Fleet {
     public final FakeSwarmContext context = new FakeSwarmContext(OWNERSHIP);
     public final SortedMap<String, FakeEngine> engines = new TreeMap<>();
     public final ResourceType swarm = new SwarmType();
-    public final ResourceType node = new NodeType(_ -> List.of());
+    public final ResourceType node = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
 
     public Fleet(String... names) {
         int lastOctet = 10;
@@ -78,7 +79,8 @@ public final class Fleet {
 
     /** Replaces a node as a plan does: with the steps of a delete, then those of a create. */
     public void replace(Address address, Entries before, Entries after) throws RemoteException, InterruptedException {
-        FakePlanContext plan = planKeepingSwarm().withChange(new Change.Replace(address, before, after, List.of()));
+        FakePlanContext plan = planKeepingSwarm()
+                .withChange(new Change.Replace(address, before, after, List.of(), false, Change.Cause.DIFFERENCES));
         context.run(node.deleteSteps(new Change.Delete(address, before, "it is being replaced"), plan));
         context.run(node.createSteps(new Change.Create(address, after, false), plan));
     }

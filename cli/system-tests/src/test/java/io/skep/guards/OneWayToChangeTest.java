@@ -12,6 +12,7 @@ import io.skep.plans.apply.Hosts;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.command.CommandOperation;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
@@ -145,7 +146,9 @@ class OneWayToChangeTest {
                     plan.outputs(),
                     plan.sources(),
                     plan.variables(),
-                    List.of());
+                    List.of(),
+                    List.of(),
+                    PlanMetadata.NONE);
             new ApplyOperation(context, new StopSignal()).run(own);
             workflow.run(own, context.resolver(), UnaryOperator.identity(), Optional.empty(), NextStep.skep("status"));
             context.hosts().connect(host, Entries.NONE);

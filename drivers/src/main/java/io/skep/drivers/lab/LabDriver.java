@@ -51,10 +51,6 @@ public final class LabDriver implements Driver, PowerControl {
                 LocalMachine.current());
     }
 
-    LabDriver(DockerCli docker, SshReadiness sshReadiness) {
-        this(docker, _ -> sshReadiness, LocalMachine.current());
-    }
-
     LabDriver(DockerCli docker, Function<LabKernel, SshReadiness> sshReadiness, LocalMachine machine) {
         this.docker = docker;
         this.sshReadiness = sshReadiness;

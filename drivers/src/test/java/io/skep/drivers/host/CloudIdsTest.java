@@ -57,7 +57,8 @@ class CloudIdsTest {
     }
 
     private static Entries replacedWith(Entries settings) {
-        return planned(new Change.Replace(HOST, spec(SETTINGS), spec(settings), List.of()));
+        return planned(
+                new Change.Replace(HOST, spec(SETTINGS), spec(settings), List.of(), false, Change.Cause.DIFFERENCES));
     }
 
     private static Entries planned(Change change) {

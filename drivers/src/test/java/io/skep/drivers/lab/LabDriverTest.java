@@ -35,12 +35,12 @@ class LabDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new LabDriver(docker, (_, _) -> {});
+        return new LabDriver(docker, _ -> (_, _) -> {}, LocalMachine.current());
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new LabDriver(new CrashingDocker(docker, mutations), (_, _) -> {});
+        return new LabDriver(new CrashingDocker(docker, mutations), _ -> (_, _) -> {}, LocalMachine.current());
     }
 
     @Override
@@ -81,9 +81,12 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void creating_or_starting_a_host_fails_unless_its_ssh_server_answers() throws Exception {
-        LabDriver silent = new LabDriver(docker, (host, endpoint) -> {
-            throw new RemoteException(host + " is silent on port " + endpoint.port(), true);
-        });
+        LabDriver silent = new LabDriver(
+                docker,
+                _ -> (host, endpoint) -> {
+                    throw new RemoteException(host + " is silent on port " + endpoint.port(), true);
+                },
+                LocalMachine.current());
 
         assertThatThrownBy(() -> silent.create(sites().site(Map.of()), sites().tag("alpha")))
                 .hasMessage("alpha is silent on port 22");

@@ -22,12 +22,13 @@ class RealLabTest extends PoweredContract {
     @Override
     protected Driver driver() {
         HostJournals.watch("label=io.skep.topology=" + topology);
-        return new LabDriver(docker, SshReadiness.ofMachine());
+        return new LabDriver(docker, _ -> SshReadiness.ofMachine(), LocalMachine.current());
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new LabDriver(new CrashingDocker(docker, mutations), SshReadiness.ofMachine());
+        return new LabDriver(
+                new CrashingDocker(docker, mutations), _ -> SshReadiness.ofMachine(), LocalMachine.current());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -45,7 +46,9 @@ class FleetCostTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
         FleetCost cost = FleetCost.of(plan, Optional.of(state), PRICES);
         return cost.totalBefore() + " " + cost.totalAfter();
     }

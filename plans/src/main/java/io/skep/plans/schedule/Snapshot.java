@@ -77,11 +77,6 @@ public record Snapshot(
         }
     }
 
-    /** Creates a snapshot that a schedule took on a host whose time zone is UTC. */
-    public Snapshot(String id, Instant time, Quality quality, String series, boolean atRest) {
-        this(id, time, quality, series, atRest, false, ZoneOffset.UTC);
-    }
-
     public boolean isGood() {
         return quality == Quality.GOOD;
     }

@@ -56,10 +56,6 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
         images = new TreeSet<>(images);
     }
 
-    public BundleBuilder(Path file, EngineSelection engine, SortedSet<String> images) {
-        this(file, engine, images, Optional.empty());
-    }
-
     /** Writes all parts in sequence and returns the bundle's manifest. */
     public BundleManifest build(LocalPrograms programs) throws InterruptedException {
         if (!Files.isDirectory(parentDirectory())) {

@@ -2,7 +2,6 @@ package io.skep.provision.ssh;
 
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.pace.ConnectionPace;
-import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
@@ -17,7 +16,6 @@ import io.skep.provision.ssh.transport.SshLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,26 +38,6 @@ public final class SshConnections implements AutoCloseable {
     private final LoginMethods.UserKeys userKeys;
     private final BiFunction<String, Endpoint, ConnectionPace> paces;
     private final Map<ConnectionKey, CachedConnection> cache = new ConcurrentHashMap<>();
-
-    /** Creates an instance that takes keys from files or from the agent at {@code agentSocket}. */
-    public SshConnections(Optional<Path> agentSocket) {
-        this(agentSocket, Optional.empty());
-    }
-
-    /** Creates an instance that also tries ssh's default identity files in {@code home}. */
-    SshConnections(Optional<Path> agentSocket, Optional<Path> home) {
-        this(
-                agentSocket,
-                home,
-                (host, endpoint) -> new ConnectionPace(
-                        host,
-                        endpoint.address(),
-                        endpoint.port(),
-                        Optional.empty(),
-                        InstantSource.system(),
-                        Thread::sleep,
-                        PauseNotices::show));
-    }
 
     SshConnections(
             Optional<Path> agentSocket, Optional<Path> home, BiFunction<String, Endpoint, ConnectionPace> paces) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -151,7 +152,8 @@ class BundleBuilderTest {
     }
 
     private BundleManifest build(EngineSelection engine, String... images) throws InterruptedException {
-        return new BundleBuilder(directory.resolve("site.skepbundle"), engine, new TreeSet<>(List.of(images)))
+        return new BundleBuilder(
+                        directory.resolve("site.skepbundle"), engine, new TreeSet<>(List.of(images)), Optional.empty())
                 .build(fakePrograms.programs());
     }
 

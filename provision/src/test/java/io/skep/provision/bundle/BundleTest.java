@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -32,7 +33,8 @@ class BundleTest {
         new BundleBuilder(
                         file,
                         new EngineSelection.Archive(directory.resolve("docker.tgz")),
-                        new TreeSet<>(List.of("redis:7")))
+                        new TreeSet<>(List.of("redis:7")),
+                        Optional.empty())
                 .build(new FakePrograms().programs());
     }
 

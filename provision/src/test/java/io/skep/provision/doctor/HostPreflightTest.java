@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -301,7 +302,9 @@ class HostPreflightTest {
                 new TreeMap<>(),
                 new TreeMap<>(Map.of()),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
         new HostPreflight(() -> NOW, events::add, new HostPreflight.Reporter() {
                     @Override
                     public void progress(String text) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ class RealPortProbeTest {
     void a_receiver_exits_when_everything_has_arrived_and_a_blocked_port_is_found() throws Exception {
         try (LabHost one = LabHost.start("one", directory);
                 LabHost two = LabHost.start("two", directory);
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             List<ProbeEndpoint> endpoints =
                     List.of(endpoint(connections, "one", one), endpoint(connections, "two", two));
 

@@ -251,7 +251,13 @@ class EngineTypeTest {
         assertThat(type.deleteSteps(
                         delete,
                         contextWithHost()
-                                .withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
+                                .withChange(new Change.Replace(
+                                        HOST,
+                                        hostSpec("lab"),
+                                        hostSpec("lab"),
+                                        List.of(),
+                                        false,
+                                        Change.Cause.DIFFERENCES))))
                 .isEmpty();
         assertThat(type.deleteSteps(delete, new FakePlanContext())).isEmpty();
         assertThat(type.deleteSteps(

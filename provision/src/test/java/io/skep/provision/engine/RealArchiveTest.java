@@ -18,6 +18,7 @@ import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class RealArchiveTest {
         host = LabHost.start("engine", directory);
         host.exec(RealRepositoryTest.readScript("docker-archives.sh"));
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);
         Files.write(

@@ -8,6 +8,7 @@ import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +80,7 @@ class RealDisturbanceTest {
      */
     private List<String> installWith(String disturbance, String markerFile) throws Exception {
         try (LabHost host = LabHost.start("disturbed", directory);
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             Path key = host.newAuthorizedKey("key", "-t", "ed25519");
             FakeHostContext context = new FakeHostContext(directory)
                     .withHost("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));

@@ -11,6 +11,7 @@ import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -87,7 +88,7 @@ class RealFreshHostTest {
         host = LabHost.start("engine", directory);
         host.exec(CLOUD_INIT);
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);
     }

@@ -17,6 +17,7 @@ import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class RealRepositoryTest {
                 + url() + "/gpg /etc/apt/keyrings/docker.asc; echo '" + ownersEntry()
                 + "' >> /etc/apt/sources.list; apt-get -qq update");
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);
     }

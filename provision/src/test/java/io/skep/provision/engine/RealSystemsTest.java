@@ -18,6 +18,7 @@ import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +58,7 @@ class RealSystemsTest {
             throws Exception {
         Entries spec = spec("small");
         try (LabHost host = LabHost.start(image(suite, buildScript), "real", directory);
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             Path key = host.newAuthorizedKey("key", "-t", "ed25519");
             Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
             FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);

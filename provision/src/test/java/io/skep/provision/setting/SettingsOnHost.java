@@ -32,6 +32,7 @@ import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ public final class SettingsOnHost implements AutoCloseable {
     private final FakeHostContext context;
     private final Map<String, Map<Address, Entries>> states = new HashMap<>();
     private Map<Address, Entries> stored = Map.of();
-    private SshConnections connections = new SshConnections(Optional.empty());
+    private SshConnections connections = TestConnections.open(Optional.empty());
 
     public SettingsOnHost(LabHost host, Path directory) throws Exception {
         this.host = host;
@@ -153,7 +154,7 @@ public final class SettingsOnHost implements AutoCloseable {
     /** Logs in as a new run would, which knows of no rejected login. */
     void reconnect() throws Exception {
         connections.close();
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         context.withHost("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)))
                 .withLogin("real", "admin");
     }

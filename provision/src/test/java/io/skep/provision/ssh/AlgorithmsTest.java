@@ -57,7 +57,7 @@ class AlgorithmsTest {
      */
     private static List<List<String>> offeredAlgorithms(boolean legacy) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             CompletableFuture<List<List<String>>> received = new CompletableFuture<>();
             Thread.ofVirtual().start(() -> received.complete(readKexInit(server)));
             Endpoint endpoint = new Endpoint(

@@ -48,7 +48,7 @@ class CommandsTest {
     static void start() throws IOException {
         host = LabHost.start("commands", directory);
         key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
     }
 
     @AfterAll

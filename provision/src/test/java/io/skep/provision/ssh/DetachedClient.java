@@ -15,7 +15,7 @@ final class DetachedClient {
     public static void main(String[] args) throws Exception {
         HostTrust trust = new HostTrust.PublicKey(args[2]);
         Endpoint endpoint = new Endpoint(args[0], 22, "root", Optional.of(Path.of(args[1])), trust);
-        try (SshConnections connections = new SshConnections(Optional.empty())) {
+        try (SshConnections connections = TestConnections.open(Optional.empty())) {
             connections
                     .connect("detached", endpoint, Duration.ofSeconds(30))
                     .runDetached(args[3], Command.mutating("sh", "-c", args[4]), System.out::println);

@@ -47,7 +47,7 @@ class DetachedTest {
     static void start() throws IOException {
         host = LabHost.start("detached", directory);
         key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
     }
 
     @AfterAll

@@ -37,7 +37,7 @@ class IdentitiesTest {
 
     @BeforeEach
     void start() throws IOException {
-        connections = new SshConnections(Optional.of(home.resolve("agent")), Optional.of(home));
+        connections = TestConnections.open(Optional.of(home.resolve("agent")), Optional.of(home));
         server = EmbeddedSshServer.start(home, "alpha");
         authorizedKey = server.endpoint().credentials().key().orElseThrow();
     }

@@ -13,7 +13,7 @@ public abstract class SshServerFixture {
     @TempDir
     protected Path directory;
 
-    protected final SshConnections connections = new SshConnections(Optional.empty());
+    protected final SshConnections connections = TestConnections.open(Optional.empty());
     protected EmbeddedSshServer server;
 
     @BeforeEach

@@ -36,7 +36,7 @@ class TimeLimitsTest {
     @Test
     void a_command_that_times_out_names_the_setting_and_not_its_script() throws Exception {
         try (EmbeddedSshServer server = EmbeddedSshServer.start(directory, "alpha");
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO);
             for (String script : List.of("sleep 20", "set -e\nsleep 20")) {
                 Command command = Command.mutating("sh", "-c", script).withTimeout(Duration.ofMillis(100));
@@ -95,7 +95,7 @@ class TimeLimitsTest {
             Path directory = Path.of(args[0]);
             Duration limit = Duration.ofMillis(400);
             try (EmbeddedSshServer server = EmbeddedSshServer.start(directory, "alpha");
-                    SshConnections connections = new SshConnections(Optional.empty())) {
+                    SshConnections connections = TestConnections.open(Optional.empty())) {
                 Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO);
                 System.out.println("remote command: exit "
                         + host.run(Command.mutating("sleep", "0.8").withTimeout(limit))

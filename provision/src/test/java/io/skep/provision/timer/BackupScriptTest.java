@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -281,7 +282,9 @@ class BackupScriptTest extends BackupScriptFixture {
     void a_failure_or_a_signal_returns_the_data_and_prunes_nothing() throws Exception {
         install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
         run(BackupRecord.seedCommand(
-                        "db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false)), Optional.empty())
+                        "db",
+                        List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false, false, ZoneOffset.UTC)),
+                        Optional.empty())
                 .line());
         for (Map.Entry<String, String> fault : Map.of(
                         "exit 3",

@@ -132,17 +132,10 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     private final SwarmTeardown teardown;
 
     /**
-     * Creates the type.
-     *
-     * @param outageSteps the steps that a node's engine needs around an outage; another module defines them
-     */
-    public NodeType(OutageSteps outageSteps) {
-        this(outageSteps, SwarmTeardown.NEVER);
-    }
-
-    /**
      * Creates the type for plans that may abandon the swarm. A plan abandons the swarm if it deletes the machine of
      * every node. No node is then drained, and none leaves the swarm first.
+     *
+     * @param outageSteps the steps that a node's engine needs around an outage; another module defines them
      */
     public NodeType(OutageSteps outageSteps, SwarmTeardown teardown) {
         this.outageSteps = outageSteps;

@@ -14,6 +14,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.SwarmType;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.service.ServiceType;
@@ -46,7 +47,7 @@ class SwarmLabTest {
     private static final Address WEB = Address.of("service", "web");
 
     private final ResourceType swarm = new SwarmType();
-    private final ResourceType node = new NodeType(_ -> List.of());
+    private final ResourceType node = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
     private final ResourceType network = new NetworkType();
     private final ResourceType service = new ServiceType();
     private final Entries swarmSpec = Entries.NONE.with("task_history_limit", Values.number(3));

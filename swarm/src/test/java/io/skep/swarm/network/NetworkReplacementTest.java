@@ -111,15 +111,20 @@ class NetworkReplacementTest {
         Entries before = spec().with("subnet", Values.text("10.7.0.0/24"));
         Change.Delete delete = new Change.Delete(NET, before, "it is being replaced");
 
-        FakePlanContext destroyFirst =
-                new FakePlanContext().withChange(new Change.Replace(NET, before, ATTACHABLE, List.of()));
+        FakePlanContext destroyFirst = new FakePlanContext()
+                .withChange(new Change.Replace(NET, before, ATTACHABLE, List.of(), false, Change.Cause.DIFFERENCES));
         assertThat(type.deleteSteps(delete, destroyFirst)).containsExactly(new RemoveNetwork(NET));
         FakePlanContext deposedOnly = new FakePlanContext().withDesired(NET, ATTACHABLE);
         assertThat(type.deleteSteps(delete, deposedOnly))
                 .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
         FakePlanContext deposedAndReplaced = new FakePlanContext()
                 .withChange(new Change.Replace(
-                        NET, before.with("subnet", Values.text("10.8.0.0/24")), ATTACHABLE, List.of()));
+                        NET,
+                        before.with("subnet", Values.text("10.8.0.0/24")),
+                        ATTACHABLE,
+                        List.of(),
+                        false,
+                        Change.Cause.DIFFERENCES));
         assertThat(type.deleteSteps(delete, deposedAndReplaced))
                 .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
     }

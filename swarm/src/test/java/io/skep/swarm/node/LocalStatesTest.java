@@ -19,6 +19,7 @@ import io.skep.swarm.Fleet;
 import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.LeaveSwarm;
@@ -141,11 +142,11 @@ class LocalStatesTest {
                 Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .stepsBeforeDependencyChange(
                                 node, new Change.Update(engine, down, Entries.NONE, List.of()), unreachableSwarm))
                 .isEmpty();
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .stepsBeforeDependencyChange(
                                 node,
                                 new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()),
@@ -156,7 +157,7 @@ class LocalStatesTest {
     @Test
     void an_engine_change_is_followed_by_unlocking_its_manager() {
         Change.Update engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
-        NodeType node = new NodeType(_ -> List.of());
+        NodeType node = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
         var following = node.inducedDifferences(UNLOCKED, engine);
 
         assertThat(node.inducedDifferences(MANAGER, engine)).isEmpty();
@@ -299,7 +300,7 @@ class LocalStatesTest {
                 .withDesired(C, worker)
                 .withChange(new Change.Create(B, worker, false))
                 .withChange(new Change.Create(C, worker, false));
-        NodeType type = new NodeType(_ -> List.of());
+        NodeType type = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
         List<Step> first = type.createSteps((Change.Create) planContext.change(B), planContext);
         List<Step> last = type.createSteps((Change.Create) planContext.change(C), planContext);
 

@@ -23,6 +23,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.IdentifyNode;
@@ -44,11 +45,11 @@ class NodeLifecycleTest {
         FakePlanContext planContext = Fleet.planKeepingSwarm()
                 .withObserved(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
 
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .createSteps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planContext))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "DemoteNode", "ApplyNodeSettings");
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .createSteps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planContext))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "ApplyNodeSettings");
@@ -59,15 +60,15 @@ class NodeLifecycleTest {
         Change.Update engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .stepsBeforeDependencyChange(
                                 demotion, engine, Fleet.planKeepingSwarm().withChange(engine)))
                 .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
-        assertThat(new NodeType(_ -> List.of())
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER)
                         .updateSteps(demotion, Fleet.planKeepingSwarm().withChange(engine)))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("ApplyNodeSettings");
-        assertThat(new NodeType(_ -> List.of()).updateSteps(demotion, Fleet.planKeepingSwarm()))
+        assertThat(new NodeType(_ -> List.of(), SwarmTeardown.NEVER).updateSteps(demotion, Fleet.planKeepingSwarm()))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("DemoteNode", "ApplyNodeSettings");
     }
@@ -331,7 +332,7 @@ class NodeLifecycleTest {
         Change.Update engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         FakePlanContext planContext =
                 Fleet.planKeepingSwarm().withChange(new Change.Create(A, Fleet.spec("manager"), true));
-        NodeType node = new NodeType(_ -> List.of());
+        NodeType node = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
 
         assertThat(node.stepsBeforeDependencyChange(
                         new Change.Update(A, Fleet.spec("manager"), Fleet.spec("manager"), List.of()),

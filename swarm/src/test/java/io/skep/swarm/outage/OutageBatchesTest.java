@@ -17,6 +17,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the order in which the engines of a swarm are upgraded. */
 class OutageBatchesTest {
 
-    private static final NodeType TYPE = new NodeType(_ -> List.of());
+    private static final NodeType TYPE = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
     private final TestStepGraph graph = new TestStepGraph();
     private final FakePlanContext plan = new FakePlanContext();
 

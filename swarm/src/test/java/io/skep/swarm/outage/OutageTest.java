@@ -17,6 +17,7 @@ import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.rules.SettingsAfterNodes;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 class OutageTest {
 
-    private static final NodeType TYPE = new NodeType(_ -> List.of());
+    private static final NodeType TYPE = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
     private static final Difference LOGS =
             new Difference("log_opts[\"max-size\"]", Values.text("1m"), Values.text("5m"), false);
     private static final Difference MEMORY =

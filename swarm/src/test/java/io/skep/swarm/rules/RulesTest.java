@@ -23,6 +23,7 @@ import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.membership.DemoteNode;
@@ -42,7 +43,7 @@ class RulesTest {
     private static final Address C = Fleet.node("c");
     private static final Address WEB = Address.of("service", "web");
     private static final Address NET = Address.of("network", "net");
-    private final NodeType node = new NodeType(_ -> List.of());
+    private final NodeType node = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
 
     @Test
     void managers_join_one_at_a_time() {
@@ -387,7 +388,8 @@ class RulesTest {
     void rejects_replacing_the_swarm() {
         Difference subnet = new Difference("subnet_size", Values.number(24), Values.number(26), true);
         FakePlanContext plan = planKeepingSwarm()
-                .withChange(new Change.Replace(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet)));
+                .withChange(new Change.Replace(
+                        Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet), false, Change.Cause.DIFFERENCES));
         assertThat(new TestStepGraph().applyRules(plan, new ForbidSwarmReplacement()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("subnet_size"));

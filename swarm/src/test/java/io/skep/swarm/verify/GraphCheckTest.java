@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.outage.OutageOrder;
 import io.skep.swarm.service.ServiceType;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Each guarantee is broken by a graph without its rule, and kept by the same graph with it. */
 class GraphCheckTest {
 
-    private static final NodeType NODE = new NodeType(_ -> List.of());
+    private static final NodeType NODE = new NodeType(_ -> List.of(), SwarmTeardown.NEVER);
     private static final Address OLD = Address.of("service", "old");
     private static final Address NEW = Address.of("service", "new");
 
@@ -130,7 +131,8 @@ class GraphCheckTest {
     private void replaced(String name, String role) {
         existing(name, role);
         Address node = Fleet.node(name);
-        plan.withChange(new Change.Replace(node, Fleet.spec(role), Fleet.spec(role), List.of()));
+        plan.withChange(new Change.Replace(
+                node, Fleet.spec(role), Fleet.spec(role), List.of(), false, Change.Cause.DIFFERENCES));
         List<Step> steps =
                 new ArrayList<>(NODE.deleteSteps(new Change.Delete(node, Fleet.spec(role), "replaced"), plan));
         steps.addAll(NODE.createSteps(new Change.Create(node, Fleet.spec(role), false), plan));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
@@ -41,7 +42,9 @@ class PlanImpactTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
     }
 
     @Test

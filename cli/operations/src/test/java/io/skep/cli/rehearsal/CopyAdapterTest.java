@@ -7,6 +7,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Severity;
@@ -95,7 +96,9 @@ class CopyAdapterTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
         CopyDifferences differences = new CopyDifferences();
 
         SortedMap<Address, Resource> copy = new CopyAdapter(

@@ -17,6 +17,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -106,12 +107,17 @@ final class ArchiveFixtures {
                 },
                 _ -> {});
         TreeSet<String> images = new TreeSet<>(List.of("shop:1"));
-        new BundleBuilder(project.file("archive.skepbundle"), new BundleBuilder.EngineSelection.Archive(engine), images)
+        new BundleBuilder(
+                        project.file("archive.skepbundle"),
+                        new BundleBuilder.EngineSelection.Archive(engine),
+                        images,
+                        Optional.empty())
                 .build(docker);
         new BundleBuilder(
                         project.file("packages.skepbundle"),
                         new BundleBuilder.EngineSelection.Packages(parts.file("debs")),
-                        images)
+                        images,
+                        Optional.empty())
                 .build(docker);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.CommandRunner;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ class IdleSkepTest {
     /** Returns each planned step with its predecessors, identified by resource address and step number. */
     private static List<String> stepOrder(Path directory, Components components) throws IOException {
         run(directory, components, "plan", "-out=saved");
-        return PlanFile.read(directory.resolve("saved"), components.types()).steps().stream()
+        return PlanFile.read(directory.resolve("saved"), components.types(), StateEncryption.NONE).steps().stream()
                 .map(step -> (step.id() + " after " + step.predecessors()).replaceAll("-[A-Za-z]+", ""))
                 .toList();
     }

@@ -14,6 +14,7 @@ import io.skep.cli.scenarios.invariants.VolumesComplete;
 import io.skep.drivers.HostTag;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.state.State;
@@ -284,7 +285,9 @@ class InvariantViolationsTest {
                 plan.outputs(),
                 plan.sources(),
                 plan.variables(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
 
         assertThat(violatedInvariants(
                         runResult(successfulRun.priorState(), Optional.of(destructivePlan), List.of(), Duration.ZERO)))

@@ -28,11 +28,6 @@ public final class SshHostConfig {
         this.linesByKeyword = linesByKeyword;
     }
 
-    /** Reads a file and its includes for a host, named as on ssh's command line. */
-    public static SshHostConfig of(Path file, String host, LocalUser localUser) {
-        return of(file, new SshDestination(host, Optional.empty(), Optional.empty()), localUser);
-    }
-
     /** Reads a file and its includes for a destination whose user or port takes precedence over the file. */
     public static SshHostConfig of(Path file, SshDestination destination, LocalUser localUser) {
         return new SshHostConfig(

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -114,7 +115,8 @@ class SameAsSshTest {
                 Path.of(System.getProperty("user.home")), System.getProperty("user.name"), System.getenv());
 
         for (String host : HOSTS) {
-            SshHostConfig actual = SshHostConfig.of(file, host, localUser);
+            SshHostConfig actual =
+                    SshHostConfig.of(file, new SshDestination(host, Optional.empty(), Optional.empty()), localUser);
             Map<String, List<String>> expected = settingsFromSsh(file, host);
 
             assertThat(actual.hostName())
@@ -155,7 +157,8 @@ class SameAsSshTest {
 
     private static String errorMessage(Path file) {
         try {
-            SshHostConfig settings = SshHostConfig.of(file, "alpha", LocalUser.current(Map.of()));
+            SshHostConfig settings = SshHostConfig.of(
+                    file, new SshDestination("alpha", Optional.empty(), Optional.empty()), LocalUser.current(Map.of()));
             return settings.user() + settings.port() + settings.keys();
         } catch (UserError e) {
             return String.valueOf(e.getMessage());

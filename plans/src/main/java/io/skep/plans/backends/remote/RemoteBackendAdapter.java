@@ -61,11 +61,6 @@ public final class RemoteBackendAdapter implements Backend {
         default void beforeCreate() {}
     }
 
-    /** Creates an adapter that does not report its waits. */
-    public RemoteBackendAdapter(RemoteBackend remote, Pace clock) {
-        this(remote, clock, _ -> {});
-    }
-
     /** Creates an adapter that sends a message to {@code progress} before each wait that the server asks for. */
     public RemoteBackendAdapter(RemoteBackend remote, Pace clock, Consumer<String> progress) {
         this(remote, clock, progress, new Guard() {});

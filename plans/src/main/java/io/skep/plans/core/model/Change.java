@@ -82,11 +82,6 @@ public sealed interface Change {
             differences = List.copyOf(differences);
         }
 
-        /** Creates a destroy-then-create replacement that is forced by the differences. */
-        public Replace(Address address, Entries before, Entries after, List<Difference> differences) {
-            this(address, before, after, differences, /* createBeforeDestroy= */ false, Cause.DIFFERENCES);
-        }
-
         /**
          * Returns whether the old object is only removed from the state and not destroyed, because the block sets
          * {@code destroy = false}. That setting is stored in {@code before}; see {@link SkipDestroy}.

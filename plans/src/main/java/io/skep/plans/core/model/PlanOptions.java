@@ -67,17 +67,6 @@ public record PlanOptions(
         this(targets, excludes, replaces, mode, forgetUnreachable, refresh, /* eraseVolumes= */ false, List.of());
     }
 
-    /** Creates the options of a plan that is limited to the given targets. */
-    public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
-        this(
-                targets,
-                List.of(),
-                List.of(),
-                destroy ? Mode.DESTROY : Mode.NORMAL,
-                forgetUnreachable,
-                /* refresh= */ true);
-    }
-
     /** Returns the options of a plan of all resources in the given mode. */
     public static PlanOptions of(Mode mode) {
         return new PlanOptions(

@@ -57,39 +57,6 @@ public record Plan(
         List<Acceptance> acceptances,
         @JsonProperty("terms") PlanMetadata metadata) {
 
-    /** Creates a plan without metadata. */
-    public Plan(
-            String topology,
-            String digest,
-            String lineage,
-            long serial,
-            SortedMap<Address, Resource> desired,
-            List<Change> drift,
-            List<Change> changes,
-            List<PlannedStep> steps,
-            SortedMap<Address, String> fingerprints,
-            SortedMap<String, Value> outputs,
-            SortedMap<String, String> sources,
-            SortedMap<String, Value> variables,
-            List<Diagnostic> warnings) {
-        this(
-                topology,
-                digest,
-                lineage,
-                serial,
-                desired,
-                drift,
-                changes,
-                steps,
-                fingerprints,
-                outputs,
-                sources,
-                variables,
-                warnings,
-                List.of(),
-                PlanMetadata.NONE);
-    }
-
     public Plan {
         drift = List.copyOf(drift);
         changes = List.copyOf(changes);

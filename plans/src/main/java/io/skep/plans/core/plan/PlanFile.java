@@ -143,11 +143,6 @@ public final class PlanFile {
         }
     }
 
-    /** Saves a plan without encryption. */
-    public static void write(Path file, Plan plan, ResourceTypes types) {
-        AtomicFile.write(file, toBytes(plan, types));
-    }
-
     /** Returns the bytes that {@link #write} saves. */
     public static byte[] toBytes(Plan plan, ResourceTypes types) {
         return DOCUMENT.write(plan, new StoredJson(new SecretDigest(plan.lineage()), types));
@@ -197,11 +192,6 @@ public final class PlanFile {
             throw new UserError(notAPlan + "To set variables from it, pass -var-file=" + name + ".");
         }
         return content;
-    }
-
-    /** Reads a saved plan. Throws {@link UserError} if it is damaged or was written by a newer version of skep. */
-    public static Plan read(Path file, ResourceTypes types) {
-        return read(file, types, StateEncryption.NONE);
     }
 
     /**

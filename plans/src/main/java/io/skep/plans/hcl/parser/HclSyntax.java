@@ -66,14 +66,6 @@ public final class HclSyntax {
         return parseDiagnostics.hasErrors() ? Optional.empty() : expression;
     }
 
-    /**
-     * Parses text as a template, in which everything except <code>${...}</code> and <code>%{...}</code> is literal.
-     * Returns empty if it is invalid.
-     */
-    public static Optional<Expression> parseTemplate(SourceFile source, Diagnostics diagnostics) {
-        return parseTemplate(SourceFragment.of(source), diagnostics);
-    }
-
     /** Parses a template that is embedded in another syntax. */
     public static Optional<Expression> parseTemplate(SourceFragment fragment, Diagnostics diagnostics) {
         return parseTemplate(fragment, dialectOf(fragment), diagnostics);

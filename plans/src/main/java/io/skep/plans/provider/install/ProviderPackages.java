@@ -23,10 +23,6 @@ public final class ProviderPackages {
     private final FilesystemMirror mirror;
     private final PackageCache cache;
 
-    public ProviderPackages(Path topologyDirectory, Map<String, String> environment) {
-        this(topologyDirectory, environment, _ -> {});
-    }
-
     /**
      * Creates a finder that reports slow work.
      *

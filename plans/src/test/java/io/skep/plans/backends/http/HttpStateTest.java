@@ -45,7 +45,7 @@ class HttpStateTest extends StateStoreContract {
 
     @Override
     protected Backend backend() {
-        return new RemoteBackendAdapter(createBackend(server, "token"), new EagerPace());
+        return new RemoteBackendAdapter(createBackend(server, "token"), new EagerPace(), _ -> {});
     }
 
     @Test

@@ -36,7 +36,8 @@ class ServerLockTest {
                         server.settings(),
                         Map.of("authorization", "Bearer token"),
                         JdkHttpTransport.forBackend(Duration.ofSeconds(20))),
-                new EagerPace());
+                new EagerPace(),
+                _ -> {});
     }
 
     private static BackendStateStore store(StateServer server) {

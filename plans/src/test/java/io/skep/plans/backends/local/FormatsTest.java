@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
@@ -137,12 +138,12 @@ class FormatsTest {
     @Test
     void reads_plans_in_every_format() throws Exception {
         copyFixtures("version1", "saved.plan");
-        Plan first = PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES);
+        Plan first = PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES, StateEncryption.NONE);
         assertThat(first.steps()).isNotEmpty();
         Files.delete(directory.resolve("saved.plan"));
         copyFixtures("version2", "saved.plan");
 
-        assertThat(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES))
+        assertThat(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES, StateEncryption.NONE))
                 .isEqualTo(first);
     }
 

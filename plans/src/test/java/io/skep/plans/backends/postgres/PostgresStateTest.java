@@ -53,7 +53,7 @@ class PostgresStateTest extends StateStoreContract {
     private Backend backend(int port) {
         PostgresSettings settings = new PostgresSettings("postgresql://127.0.0.1:" + port + "/postgres", "skep", state);
         Map<String, String> environment = Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD);
-        return new RemoteBackendAdapter(new PostgresBackend(settings, environment), new EagerPace());
+        return new RemoteBackendAdapter(new PostgresBackend(settings, environment), new EagerPace(), _ -> {});
     }
 
     @Test

@@ -44,7 +44,7 @@ public abstract class RemoteBackendContract {
                 for (int writer = 0; writer < 6; writer++) {
                     RemoteBackend backend = newClient();
                     byte[] content = bytes("by " + writer);
-                    Callable<Boolean> createTask = () -> new RemoteBackendAdapter(backend, new EagerPace())
+                    Callable<Boolean> createTask = () -> new RemoteBackendAdapter(backend, new EagerPace(), _ -> {})
                             .withRetries(() -> backend.create(name, content)
                                     || backend.read(name)
                                             .filter(existing -> Arrays.equals(existing, content))
@@ -100,7 +100,7 @@ public abstract class RemoteBackendContract {
     @Test
     void an_entry_in_parts_is_read_rewritten_and_cleared() throws Exception {
         RemoteBackend remote = newClient();
-        Backend backend = new RemoteBackendAdapter(remote, new EagerPace());
+        Backend backend = new RemoteBackendAdapter(remote, new EagerPace(), _ -> {});
         try (Backend.Appender appender = backend.createAppendable("journal-1").orElseThrow()) {
             appender.append(bytes("old "));
             appender.append(bytes("content"));

@@ -14,7 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests changes that are caused by something other than a difference in the resource itself. */
 class IndirectChangeTest {
 
-    private static final PlanOptions FORGET_UNREACHABLE = new PlanOptions(List.of(), false, true);
+    private static final PlanOptions FORGET_UNREACHABLE = new PlanOptions(
+            List.of(),
+            List.of(),
+            List.of(),
+            PlanOptions.Mode.NORMAL,
+            /* forgetUnreachable= */ true,
+            /* refresh= */ true);
 
     @TempDir
     Path directory;

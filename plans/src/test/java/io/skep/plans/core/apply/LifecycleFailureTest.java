@@ -51,7 +51,15 @@ class LifecycleFailureTest {
         ApplyResult result = fixture.apply(fixture.plan(new FakeTopologyBuilder()));
         assertThat(result.failed()).extracting(ApplyResult.Failure::stepId).containsExactly("service.s/1-strip");
         assertThat(fixture.state().resources()).hasSize(2);
-        fixture.apply(fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of(), false, true)));
+        fixture.apply(fixture.plan(
+                new FakeTopologyBuilder().topology(),
+                new PlanOptions(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        PlanOptions.Mode.NORMAL,
+                        /* forgetUnreachable= */ true,
+                        /* refresh= */ true)));
         assertThat(fixture.state().resources()).isEmpty();
     }
 

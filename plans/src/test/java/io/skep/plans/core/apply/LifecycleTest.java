@@ -288,13 +288,28 @@ class LifecycleTest {
                 .resource("service.b")
                 .dependsOn("net.n");
 
-        fixture.apply(fixture.plan(desired.topology(), new PlanOptions(List.of("service.a"), false, false)));
+        fixture.apply(fixture.plan(
+                desired.topology(),
+                new PlanOptions(
+                        List.of("service.a"),
+                        List.of(),
+                        List.of(),
+                        PlanOptions.Mode.NORMAL,
+                        /* forgetUnreachable= */ false,
+                        /* refresh= */ true)));
 
         assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("net.n", "service.a");
         assertThat(CoreFixture.changeSummaries(fixture.plan(desired))).containsExactly("+ service.b");
         fixture.apply(desired);
-        fixture.apply(
-                fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of("net.n"), true, false)));
+        fixture.apply(fixture.plan(
+                new FakeTopologyBuilder().topology(),
+                new PlanOptions(
+                        List.of("net.n"),
+                        List.of(),
+                        List.of(),
+                        PlanOptions.Mode.DESTROY,
+                        /* forgetUnreachable= */ false,
+                        /* refresh= */ true)));
         assertThat(fixture.fleet.objects()).isEmpty();
     }
 
@@ -302,7 +317,13 @@ class LifecycleTest {
     void an_unknown_target_is_an_error() {
         var planResult = fixture.tryPlan(
                 new FakeTopologyBuilder().resource("net.n").topology(),
-                new PlanOptions(List.of("net.m"), false, false));
+                new PlanOptions(
+                        List.of("net.m"),
+                        List.of(),
+                        List.of(),
+                        PlanOptions.Mode.NORMAL,
+                        /* forgetUnreachable= */ false,
+                        /* refresh= */ true));
 
         assertThat(planResult.plan()).isEmpty();
         assertThat(planResult.diagnostics().list().toString()).contains("net.m");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.apply.FakeTopologyBuilder;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
@@ -52,10 +53,14 @@ class PlanFileTest {
         List<Value> numbers = Stream.of("1e20", "0.5", "1e-7", "1e99")
                 .<Value>map(Value.Numeric::spelled)
                 .toList();
-        PlanFile.write(file, fixture.plan(desired().output("numbers", new Value.Items(numbers))), CoreFixture.TYPES);
+        PlanFile.write(
+                file,
+                fixture.plan(desired().output("numbers", new Value.Items(numbers))),
+                CoreFixture.TYPES,
+                StateEncryption.NONE);
         String checksum = JsonMapper.shared().readTree(file).path("checksum").stringValue();
 
-        fixture.apply(PlanFile.read(file, CoreFixture.TYPES));
+        fixture.apply(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE));
 
         assertThat(Files.readAllLines(directory.resolve(".skep/state/journal-1.jsonl"))
                         .getFirst())
@@ -68,8 +73,8 @@ class PlanFileTest {
         fixture.fleet.deleteExternally("net.old");
         Plan plan = fixture.plan(desired());
 
-        PlanFile.write(file, plan, CoreFixture.TYPES);
-        Plan reloaded = PlanFile.read(file, CoreFixture.TYPES);
+        PlanFile.write(file, plan, CoreFixture.TYPES, StateEncryption.NONE);
+        Plan reloaded = PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE);
 
         assertThat(PlanFile.toBytes(reloaded, CoreFixture.TYPES)).isEqualTo(Files.readAllBytes(file));
         assertThat(PlanFile.toBytes(fixture.plan(desired()), CoreFixture.TYPES)).isEqualTo(Files.readAllBytes(file));
@@ -80,9 +85,10 @@ class PlanFileTest {
 
     @Test
     void a_saved_plan_is_applied_without_its_topology() {
-        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
 
-        assertThat(fixture.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete())
+        assertThat(fixture.apply(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
+                        .isComplete())
                 .isTrue();
 
         assertThat(fixture.fleet.objects())
@@ -94,10 +100,10 @@ class PlanFileTest {
 
     @Test
     void a_saved_plan_is_stale_if_a_secret_changed() {
-        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
         fixture.secrets = Map.of("canary", "CANARY-0815");
 
-        assertThatThrownBy(() -> fixture.apply(PlanFile.read(file, CoreFixture.TYPES)))
+        assertThatThrownBy(() -> fixture.apply(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE)))
                 .isInstanceOf(StalePlanException.class)
                 .hasMessageContaining("service.s")
                 .hasMessageNotContaining("CANARY");
@@ -106,10 +112,12 @@ class PlanFileTest {
 
     @Test
     void the_first_plan_may_be_applied_where_its_state_was_never_stored() throws Exception {
-        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
         CoreFixture elsewhere = new CoreFixture(Files.createDirectories(directory.resolve("elsewhere")));
 
-        assertThat(elsewhere.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete())
+        assertThat(elsewhere
+                        .apply(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
+                        .isComplete())
                 .isTrue();
         assertThat(elsewhere.plan(desired()).isEmpty()).isTrue();
     }
@@ -119,7 +127,7 @@ class PlanFileTest {
         byte[] bytes = PlanFile.toBytes(fixture.plan(new FakeTopologyBuilder().resource("net.n")), CoreFixture.TYPES);
         for (int length = 0; length < bytes.length - 1; length += 13) {
             Files.write(file, Arrays.copyOf(bytes, length));
-            assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
+            assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
                     .as("cut at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("saved.plan")
@@ -129,26 +137,27 @@ class PlanFileTest {
 
     @Test
     void rejects_an_edited_plan() throws Exception {
-        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
         Files.writeString(file, Files.readString(file).replace("red", "reb"));
 
-        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("checksum");
     }
 
     @Test
     void rejects_a_plan_from_a_newer_version() throws Exception {
-        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
         Files.writeString(file, Files.readString(file).replace("\"format_version\" : 8", "\"format_version\" : 9"));
 
-        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("newer skep (format 9");
     }
 
     @Test
     void a_missing_plan_file_is_a_user_error() {
-        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES)).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
+                .isInstanceOf(UserError.class);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.apply.FakeTopologyBuilder;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.text.value.Value;
@@ -57,9 +58,9 @@ class SecretsTest {
         assertThat(CoreFixture.differences(plan.changes()))
                 .containsExactly("service.s labels[\"token\"]", "service.s members", "service.s password");
         assertNoCanary(plan.toString(), "the plan as text");
-        PlanFile.write(directory.resolve("saved.plan"), plan, CoreFixture.TYPES);
+        PlanFile.write(directory.resolve("saved.plan"), plan, CoreFixture.TYPES, StateEncryption.NONE);
         assertNoCanary(fixture, "after a plan");
-        fixture.apply(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES));
+        fixture.apply(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES, StateEncryption.NONE));
         assertNoCanary(fixture, "after a saved plan");
         fixture.destroy();
         assertNoCanary(fixture, "after destroy");

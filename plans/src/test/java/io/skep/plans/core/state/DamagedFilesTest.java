@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.plan.PlanFile;
@@ -109,7 +110,7 @@ class DamagedFilesTest {
         for (String version : List.of("version1/saved.plan", "version2/saved.plan")) {
             byte[] original = fixture(version);
             Files.write(file, original);
-            String before = json.toJson(PlanFile.read(file, CoreFixture.TYPES));
+            String before = json.toJson(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE));
             assertRejectedOrUnchanged(original, before, this::readPlan, version, PLANS / 2);
         }
     }
@@ -118,7 +119,7 @@ class DamagedFilesTest {
         try {
             Path file = directory.resolve("it");
             Files.write(file, bytes);
-            return json.toJson(PlanFile.read(file, CoreFixture.TYPES));
+            return json.toJson(PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

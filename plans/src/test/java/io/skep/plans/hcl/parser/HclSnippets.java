@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.SourceFile;
@@ -24,7 +25,7 @@ final class HclSnippets {
 
     static Expression template(String text) {
         Diagnostics diagnostics = new Diagnostics();
-        return HclSyntax.parseTemplate(new SourceFile("test.txt", text), diagnostics)
+        return HclSyntax.parseTemplate(SourceFragment.of(new SourceFile("test.txt", text)), diagnostics)
                 .orElseThrow(() -> new AssertionError(diagnostics.list().toString()));
     }
 

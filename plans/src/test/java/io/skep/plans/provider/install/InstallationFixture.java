@@ -74,7 +74,7 @@ abstract class InstallationFixture {
     }
 
     ProviderPackage find(String constraint) {
-        return new ProviderPackages(directory, environment)
+        return new ProviderPackages(directory, environment, _ -> {})
                 .find(ProviderSource.parse("dns"), VersionConstraint.parse(constraint));
     }
 

@@ -280,7 +280,7 @@ class ProviderInstallerTest extends InstallationFixture {
     }
 
     private String findError(String source) {
-        return error(() -> new ProviderPackages(directory, environment)
+        return error(() -> new ProviderPackages(directory, environment, _ -> {})
                 .find(ProviderSource.parse(source), VersionConstraint.parse("")));
     }
 }

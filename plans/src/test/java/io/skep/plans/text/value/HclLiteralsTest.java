@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
@@ -87,7 +88,8 @@ class HclLiteralsTest {
         for (int round = 0; round < ROUNDS; round++) {
             String text = "a" + texts.next();
             String written = HclLiterals.template(text);
-            Expression template = HclSyntax.parseTemplate(new SourceFile("a.json", written), new Diagnostics())
+            Expression template = HclSyntax.parseTemplate(
+                            SourceFragment.of(new SourceFile("a.json", written)), new Diagnostics())
                     .orElseThrow();
 
             assertThat(evaluate(template, Map.of())).as(written).isEqualTo(Values.text(text));

@@ -8,6 +8,7 @@ import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ class RealPackageCacheTest {
     /** Returns the progress lines. */
     private List<String> install(String name, String setup) throws Exception {
         try (LabHost host = LabHost.start(name, directory);
-                SshConnections connections = new SshConnections(Optional.empty())) {
+                SshConnections connections = TestConnections.open(Optional.empty())) {
             // The index must count as recent, because these mirrors do not serve it.
             host.exec(USE_LOCAL_MIRROR + "touch /var/lib/apt/lists/partial\n" + setup);
             Path key = host.newAuthorizedKey(name, "-t", "ed25519");

@@ -23,6 +23,7 @@ import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ class RealEngineTest {
     static void start() throws Exception {
         host = LabHost.start("engine", directory);
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);
         SmallArchive.write(directory.resolve("small.tar"), "small:1", "one");

@@ -30,6 +30,7 @@ import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class OtherSystemsTest {
 
     private void record(EmulatedSystem system, LabHost host) throws Exception {
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-        try (SshConnections connections = new SshConnections(Optional.empty())) {
+        try (SshConnections connections = TestConnections.open(Optional.empty())) {
             Transcript transcript = Transcript.recording(
                     connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
             runLifecycle(system, transcript);

@@ -19,6 +19,7 @@ import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ class RealRootlessTest {
     static void start() throws Exception {
         host = LabHost.start("engine", directory);
         host.exec("useradd -m -K SUB_UID_COUNT=0 -K SUB_GID_COUNT=0 ann");
-        connections = new SshConnections(Optional.empty());
+        connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect(
                 "real", host.endpoint("admin", host.newAuthorizedKey("key", "-t", "ed25519")), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);

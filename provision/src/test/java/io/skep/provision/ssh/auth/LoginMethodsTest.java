@@ -18,6 +18,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class LoginMethodsTest {
     private static LabHost host;
     private static Path authorizedKey;
 
-    private SshConnections connections = new SshConnections(Optional.empty());
+    private SshConnections connections = TestConnections.open(Optional.empty());
 
     @BeforeAll
     static void start() throws IOException {
@@ -118,7 +119,7 @@ class LoginMethodsTest {
                 addToAgent(socket, host.newKey("spare" + index, "-t", "ed25519"));
             }
             addToAgent(socket, host.newAuthorizedKey("agent-rsa", "-t", "rsa"));
-            connections = new SshConnections(Optional.of(socket));
+            connections = TestConnections.open(Optional.of(socket));
 
             assertThat(effectiveUser(withoutKey(host.endpoint("root", authorizedKey))))
                     .isEqualTo("root");
@@ -135,7 +136,7 @@ class LoginMethodsTest {
                 "sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
         try {
             addToAgent(socket, host.newAuthorizedKey("signs-" + type, "-t", type));
-            connections = new SshConnections(Optional.of(socket));
+            connections = TestConnections.open(Optional.of(socket));
 
             assertThat(effectiveUser(withoutKey(host.endpoint("admin", authorizedKey))))
                     .isEqualTo("root");

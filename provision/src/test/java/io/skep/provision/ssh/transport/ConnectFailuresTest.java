@@ -7,6 +7,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -76,7 +77,7 @@ class ConnectFailuresTest {
                 "root",
                 Optional.of(Path.of("key")),
                 new HostTrust.Fingerprint("SHA256:" + "a".repeat(43)));
-        try (SshConnections connections = new SshConnections(Optional.empty())) {
+        try (SshConnections connections = TestConnections.open(Optional.empty())) {
             return catchThrowableOfType(RemoteException.class, () -> connections.connect("bravo", endpoint, timeout));
         }
     }

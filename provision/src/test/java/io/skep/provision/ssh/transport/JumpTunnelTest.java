@@ -11,6 +11,7 @@ import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.ssh.EmbeddedSshServer;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.TestConnections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class JumpTunnelTest {
     @TempDir
     private Path directory;
 
-    private final SshConnections connections = new SshConnections(Optional.empty());
+    private final SshConnections connections = TestConnections.open(Optional.empty());
     private EmbeddedSshServer bastion;
     private EmbeddedSshServer alpha;
     private EmbeddedSshServer beta;

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Classifies the keys of a Compose service: converted, without effect in a swarm, or unsupported for a reason.
+ * The keys of a Compose service that a swarm does not support, each with its reason.
  */
 public final class ServiceKeys {
 
@@ -47,12 +47,6 @@ public final class ServiceKeys {
             "userns_mode",
             "uts");
 
-    /**
-     * The keys that are ignored silently, because they change nothing in a swarm. If the stack relies on a name from
-     * one of them, {@link ContainerNames} reports that.
-     */
-    private static final Set<String> HARMLESS = Set.of("attach", "container_name", "develop", "expose", "links");
-
     private static final Map<String, Reason> UNSUPPORTED = unsupportedReasons();
 
     /** The keys whose value decides whether ignoring them matters. */
@@ -61,56 +55,6 @@ public final class ServiceKeys {
             "pull_policy", ServiceKeys::pullPolicyReason,
             "restart", ServiceKeys::restartReason,
             "runtime", ServiceKeys::runtimeReason);
-
-    /** The keys that are converted, fully or in part. */
-    static final Set<String> CONVERTED = Set.of(
-            "cap_add",
-            "cap_drop",
-            "command",
-            "configs",
-            "cpus",
-            "credential_spec",
-            "depends_on",
-            "deploy",
-            "dns",
-            "dns_opt",
-            "dns_search",
-            "entrypoint",
-            "env_file",
-            "environment",
-            "extra_hosts",
-            "group_add",
-            "healthcheck",
-            "hostname",
-            "image",
-            "init",
-            "isolation",
-            "label_file",
-            "labels",
-            "logging",
-            "mem_limit",
-            "mem_reservation",
-            "networks",
-            "oom_score_adj",
-            "pids_limit",
-            "platform",
-            "ports",
-            "profiles",
-            "read_only",
-            "scale",
-            "secrets",
-            "security_opt",
-            "shm_size",
-            "stdin_open",
-            "stop_grace_period",
-            "stop_signal",
-            "sysctls",
-            "tmpfs",
-            "tty",
-            "ulimits",
-            "user",
-            "volumes",
-            "working_dir");
 
     private ServiceKeys() {}
 
@@ -203,11 +147,9 @@ public final class ServiceKeys {
         };
     }
 
-    /** Returns every key that a service may have. */
-    public static Set<String> all() {
-        TreeSet<String> keys = new TreeSet<>(CONVERTED);
-        keys.addAll(HARMLESS);
-        keys.addAll(UNSUPPORTED.keySet());
+    /** Returns the keys that are reported, at least with some values. */
+    static Set<String> reported() {
+        TreeSet<String> keys = new TreeSet<>(UNSUPPORTED.keySet());
         keys.addAll(UNSUPPORTED_VALUES.keySet());
         return keys;
     }

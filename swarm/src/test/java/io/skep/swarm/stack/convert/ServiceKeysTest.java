@@ -74,6 +74,62 @@ class ServiceKeysTest {
             config.external | external: { <name: other,> }
             """;
 
+    /** The service keys that are converted, fully or in part. */
+    private static final Set<String> CONVERTED = Set.of(
+            "cap_add",
+            "cap_drop",
+            "command",
+            "configs",
+            "cpus",
+            "credential_spec",
+            "depends_on",
+            "deploy",
+            "dns",
+            "dns_opt",
+            "dns_search",
+            "entrypoint",
+            "env_file",
+            "environment",
+            "extra_hosts",
+            "group_add",
+            "healthcheck",
+            "hostname",
+            "image",
+            "init",
+            "isolation",
+            "label_file",
+            "labels",
+            "logging",
+            "mem_limit",
+            "mem_reservation",
+            "networks",
+            "oom_score_adj",
+            "pids_limit",
+            "platform",
+            "ports",
+            "profiles",
+            "read_only",
+            "scale",
+            "secrets",
+            "security_opt",
+            "shm_size",
+            "stdin_open",
+            "stop_grace_period",
+            "stop_signal",
+            "sysctls",
+            "tmpfs",
+            "tty",
+            "ulimits",
+            "user",
+            "volumes",
+            "working_dir");
+
+    /**
+     * The service keys that are ignored silently, because they change nothing in a swarm. If the stack relies on a name from
+     * one of them, {@link ContainerNames} reports that.
+     */
+    private static final Set<String> IGNORED = Set.of("attach", "container_name", "develop", "expose", "links");
+
     /** The nested keys that change nothing in a swarm. A plan checks the sources of bind mounts in any case. */
     private static final Set<String> HARMLESS = Set.of(
             "service.ports.app_protocol",
@@ -155,7 +211,11 @@ class ServiceKeysTest {
         schema().at("/definitions/service/properties").propertyNames().forEach(schemaKeys::add);
         schemaKeys.remove("extends"); // resolved before conversion
 
-        assertThat(ServiceKeys.all()).containsExactlyElementsOf(schemaKeys);
+        Set<String> classified = new TreeSet<>(ServiceKeys.reported());
+        classified.addAll(CONVERTED);
+        classified.addAll(IGNORED);
+
+        assertThat(classified).containsExactlyElementsOf(schemaKeys);
     }
 
     @Test
@@ -181,7 +241,7 @@ class ServiceKeysTest {
     void the_examples_cover_every_nested_key() throws IOException {
         JsonNode schema = schema();
         TreeSet<String> schemaKeys = new TreeSet<>();
-        for (String key : ServiceKeys.CONVERTED) {
+        for (String key : CONVERTED) {
             String path = "service." + key;
             schemaKeys.addAll(leafPaths(schema, schema.at("/definitions/service/properties/" + key), path));
             schemaKeys.remove(path);

@@ -51,7 +51,9 @@ class PlanJsonTest {
                 Address.parse("host.w[1]"),
                 SamplePlans.entries("name", Values.text("a")),
                 SamplePlans.entries("name", Values.text("b")),
-                List.of(new Difference("name", Values.text("a"), Values.text("b"), true))));
+                List.of(new Difference("name", Values.text("a"), Values.text("b"), true)),
+                false,
+                Change.Cause.DIFFERENCES));
 
         assertThat(json.renderPlan(plan, Optional.empty()))
                 .contains("\"index\":1,\"change\":{\"actions\":[\"delete\",\"create\"],\"before\":{\"name\":\"a\"}")

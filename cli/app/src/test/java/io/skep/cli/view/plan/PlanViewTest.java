@@ -21,6 +21,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.TaskStop;
@@ -246,7 +247,9 @@ class PlanViewTest {
                 Address.parse("host.worker[\"echo\"]"),
                 entries("name", text("e")),
                 entries("name", text("echo")),
-                List.of(new Difference("name", text("e"), text("echo"), true))));
+                List.of(new Difference("name", text("e"), text("echo"), true)),
+                false,
+                Change.Cause.DIFFERENCES));
 
         assertThat(render(plan)).contains(" -/+ destroy and then create replacement\n", """
                   # host.worker["echo"] must be replaced
@@ -427,7 +430,9 @@ class PlanViewTest {
                 plan.outputs(),
                 plan.sources(),
                 plan.variables(),
-                plan.warnings());
+                plan.warnings(),
+                List.of(),
+                PlanMetadata.NONE);
     }
 
     private static String render(Plan plan) {

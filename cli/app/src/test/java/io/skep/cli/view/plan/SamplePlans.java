@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -55,7 +56,9 @@ public final class SamplePlans {
                 outputs,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                List.of(),
+                PlanMetadata.NONE);
     }
 
     public static SortedMap<String, Value> outputs(Object... pairs) {

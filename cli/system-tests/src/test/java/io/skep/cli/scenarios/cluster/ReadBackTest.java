@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
+import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
@@ -246,7 +248,7 @@ class ReadBackTest extends FleetFixture {
     private void savePlanWithout(Class<? extends Effect> declaration) {
         succeed("plan", "-out=next.plan");
         Path file = directory.resolve("next.plan");
-        Plan plan = PlanFile.read(file, Components.real().types());
+        Plan plan = PlanFile.read(file, Components.real().types(), StateEncryption.NONE);
         List<PlannedStep> steps = plan.steps().stream()
                 .map(step -> new PlannedStep(
                         step.id(),
@@ -273,7 +275,10 @@ class ReadBackTest extends FleetFixture {
                         plan.outputs(),
                         plan.sources(),
                         plan.variables(),
-                        plan.warnings()),
-                Components.real().types());
+                        plan.warnings(),
+                        List.of(),
+                        PlanMetadata.NONE),
+                Components.real().types(),
+                StateEncryption.NONE);
     }
 }

@@ -260,7 +260,7 @@ public abstract class FieldScenarios {
     }
 
     private static Schema schema(String kind) {
-        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).stream()
+        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of()).stream()
                 .filter(each -> each.kind().equals(kind))
                 .findFirst()
                 .orElseThrow()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
@@ -171,7 +172,7 @@ class UnknownFieldsTest extends CommandFixture {
     }
 
     private Plan savedPlan() {
-        return PlanFile.read(directory.resolve("next.plan"), Components.real().types());
+        return PlanFile.read(directory.resolve("next.plan"), Components.real().types(), StateEncryption.NONE);
     }
 
     /** Returns the plan, unless it is refused or warns of the unknown value. */

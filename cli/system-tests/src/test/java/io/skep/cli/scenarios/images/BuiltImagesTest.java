@@ -6,6 +6,7 @@ import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.Fleet;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.fake.FakePace;
@@ -451,13 +452,13 @@ class BuiltImagesTest {
     /** Plans, and returns the titles of all steps that must complete before the given one starts. */
     private List<String> stepsBefore(Fleet fleet, String title) throws IOException {
         fleet.runSuccessfully("plan", "-out=saved");
-        Map<String, PlannedStep> steps =
-                PlanFile.read(
-                                directory.resolve("saved"),
-                                Components.withFleet(fleet.world).types())
-                        .steps()
-                        .stream()
-                        .collect(Collectors.toMap(PlannedStep::id, step -> step));
+        Map<String, PlannedStep> steps = PlanFile.read(
+                        directory.resolve("saved"),
+                        Components.withFleet(fleet.world).types(),
+                        StateEncryption.NONE)
+                .steps()
+                .stream()
+                .collect(Collectors.toMap(PlannedStep::id, step -> step));
         PlannedStep last = steps.values().stream()
                 .filter(step -> step.step().title().equals(title))
                 .findFirst()

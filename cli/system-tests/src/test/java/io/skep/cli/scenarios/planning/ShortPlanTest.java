@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.invariants.ShortViewHidesNothing;
 import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.fake.FakePace;
@@ -205,7 +206,7 @@ class ShortPlanTest {
                         "+ numbers.example.org {",
                         "# firewall_member.node[\"charlie\"] will be",
                         "# package.skep_rsync[\"charlie\"] will be");
-        Plan plan = PlanFile.read(directory.resolve("saved"), Components.real().types());
+        Plan plan = PlanFile.read(directory.resolve("saved"), Components.real().types(), StateEncryption.NONE);
         String fullView = skep.run("show", "-full", "saved").out();
         assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView)).isEmpty();
         assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView.replace("==bravo", "")))

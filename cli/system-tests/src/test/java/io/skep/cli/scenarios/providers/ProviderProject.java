@@ -2,6 +2,7 @@ package io.skep.cli.scenarios.providers;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.CommandRunner;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
@@ -51,11 +52,11 @@ final class ProviderProject {
     void applyWithoutOwners() {
         run(0, "plan", "-out=old.plan");
         Path file = directory.resolve("old.plan");
-        Plan plan = PlanFile.read(file, components.types());
+        Plan plan = PlanFile.read(file, components.types(), StateEncryption.NONE);
         plan.desired()
                 .replaceAll((_, resource) ->
                         resource.withSpec(resource.spec().with(ResourceState.DECLARED_BY, Value.NOTHING)));
-        PlanFile.write(file, plan, components.types());
+        PlanFile.write(file, plan, components.types(), StateEncryption.NONE);
         apply("old.plan");
     }
 

@@ -3,6 +3,7 @@ package io.skep.cli.scenarios.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.provider.FakeCloudProvider;
@@ -111,7 +112,7 @@ class ResourcesInModulesTest {
                 """);
         project.run(0, "plan", "-out=next.plan");
 
-        Plan plan = PlanFile.read(project.directory.resolve("next.plan"), components.types());
+        Plan plan = PlanFile.read(project.directory.resolve("next.plan"), components.types(), StateEncryption.NONE);
         assertThat(Objects.requireNonNull(plan.desired().get(Address.parse("host.vm[1]")))
                         .dependencies())
                 .map(Address::toString)

@@ -31,6 +31,6 @@ class MotoStateTest extends StateStoreContract {
     @Override
     protected Backend backend() {
         EagerPace eagerPace = new EagerPace();
-        return new RemoteBackendAdapter(TestBuckets.client(bucket, server.port()), eagerPace);
+        return new RemoteBackendAdapter(TestBuckets.client(bucket, server.port()), eagerPace, _ -> {});
     }
 }

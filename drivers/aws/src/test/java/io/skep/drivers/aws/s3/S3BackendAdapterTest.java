@@ -26,6 +26,6 @@ class S3BackendAdapterTest extends BackendContract {
     @Override
     protected Backend backend() {
         EagerPace clock = new EagerPace();
-        return new RemoteBackendAdapter(bucket.client(), clock);
+        return new RemoteBackendAdapter(bucket.client(), clock, _ -> {});
     }
 }

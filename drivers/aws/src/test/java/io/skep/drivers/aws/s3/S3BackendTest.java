@@ -57,8 +57,8 @@ class S3BackendTest extends RemoteBackendContract {
     @Test
     void explains_a_server_without_conditional_writes_and_does_not_retry() {
         bucket.refuseConditions();
-        assertThatThrownBy(
-                        () -> new RemoteBackendAdapter(newClient(), new FakePace()).create("state-1.json", new byte[0]))
+        assertThatThrownBy(() -> new RemoteBackendAdapter(newClient(), new FakePace(), _ -> {})
+                        .create("state-1.json", new byte[0]))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("does not implement If-None-Match")
                 .hasMessageContaining("PostgreSQL");
@@ -108,7 +108,7 @@ class S3BackendTest extends RemoteBackendContract {
         bucket.askToWait("90");
         bucket.injectFault(StrictBucket.Fault.SLOW_DOWN);
 
-        assertThat(new RemoteBackendAdapter(newClient(), clock).create("state-0.json", new byte[0]))
+        assertThat(new RemoteBackendAdapter(newClient(), clock, _ -> {}).create("state-0.json", new byte[0]))
                 .isTrue();
         assertThat(clock.now()).isAfterOrEqualTo(start.plusSeconds(90));
     }

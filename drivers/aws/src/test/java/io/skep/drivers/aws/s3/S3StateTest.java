@@ -41,7 +41,7 @@ class S3StateTest extends StateStoreContract {
     @Override
     protected Backend backend() {
         EagerPace eagerPace = new EagerPace();
-        return new RemoteBackendAdapter(bucket.client(), eagerPace);
+        return new RemoteBackendAdapter(bucket.client(), eagerPace, _ -> {});
     }
 
     @ParameterizedTest

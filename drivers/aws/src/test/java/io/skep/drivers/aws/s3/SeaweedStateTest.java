@@ -36,6 +36,6 @@ class SeaweedStateTest extends StateStoreContract {
 
     @Override
     protected Backend backend() {
-        return new RemoteBackendAdapter(server.client(prefix), new EagerPace());
+        return new RemoteBackendAdapter(server.client(prefix), new EagerPace(), _ -> {});
     }
 }

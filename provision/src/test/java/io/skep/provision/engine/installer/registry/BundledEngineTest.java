@@ -178,7 +178,11 @@ class BundledEngineTest {
     }
 
     private void buildBundle(EngineSelection bundledEngine, String... images) throws InterruptedException {
-        new BundleBuilder(directory.resolve("site.skepbundle"), bundledEngine, new TreeSet<>(List.of(images)))
+        new BundleBuilder(
+                        directory.resolve("site.skepbundle"),
+                        bundledEngine,
+                        new TreeSet<>(List.of(images)),
+                        Optional.empty())
                 .build(new FakePrograms().programs());
     }
 
