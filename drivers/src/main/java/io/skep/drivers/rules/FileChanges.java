@@ -31,20 +31,11 @@ record FileChanges(List<Touch> removals, List<Touch> writes) {
             if (change instanceof Change.Delete || change instanceof Change.Replace) {
                 before.ifPresent(file -> removals.add(new Touch(resource, file, removalStep(graph, change))));
             }
-            WrittenFile.of(after(change), paths)
+            WrittenFile.of(change.valuesAfter().orElse(Entries.NONE), paths)
                     .ifPresent(file -> writes.add(
                             new Touch(resource, file, graph.steps(resource).getLast())));
         }
         return new FileChanges(removals, writes);
-    }
-
-    private static Entries after(Change change) {
-        return switch (change) {
-            case Change.Create create -> create.after();
-            case Change.Update update -> update.after();
-            case Change.Replace replace -> replace.after();
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Entries.NONE;
-        };
     }
 
     private static Node removalStep(StepGraph graph, Change change) {

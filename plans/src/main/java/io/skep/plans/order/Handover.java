@@ -93,34 +93,14 @@ public record Handover(Node release, Node taking) {
         return releases;
     }
 
-    /** Returns a resource's attributes before a change, unless it creates the resource or leaves it alone. */
-    public static Optional<Entries> before(Change change) {
-        return switch (change) {
-            case Change.Update update -> Optional.of(update.before());
-            case Change.Replace replace -> Optional.of(replace.before());
-            case Change.Delete delete -> Optional.of(delete.before());
-            case Change.Create _, Change.NoOp _, Change.Forget _ -> Optional.empty();
-        };
-    }
-
-    /** Returns a resource's attributes after a change that {@link Change#builds} it. */
-    public static Optional<Entries> after(Change change) {
-        return switch (change) {
-            case Change.Create create -> Optional.of(create.after());
-            case Change.Update update -> Optional.of(update.after());
-            case Change.Replace replace -> Optional.of(replace.after());
-            case Change.Delete _, Change.NoOp _, Change.Forget _ -> Optional.empty();
-        };
-    }
-
     private static Set<String> claimsBefore(Change change, BiFunction<Address, Entries, Set<String>> claims) {
-        return before(change)
+        return change.valuesBefore()
                 .map(values -> claims.apply(change.address(), values))
                 .orElse(Set.of());
     }
 
     private static Set<String> claimsAfter(Change change, BiFunction<Address, Entries, Set<String>> claims) {
-        return after(change)
+        return change.valuesAfter()
                 .map(values -> claims.apply(change.address(), values))
                 .orElse(Set.of());
     }

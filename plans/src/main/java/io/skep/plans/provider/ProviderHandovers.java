@@ -55,9 +55,9 @@ public final class ProviderHandovers implements OrderRule {
      */
     private static Set<String> givenUp(Change change, PlanContext context) {
         Address address = change.address();
-        Optional<String> name = nameIn(Handover.before(change), address);
+        Optional<String> name = nameIn(change.valuesBefore(), address);
         Set<String> claims = new HashSet<>();
-        boolean keepsName = name.equals(nameIn(Handover.after(change), address));
+        boolean keepsName = name.equals(nameIn(change.valuesAfter(), address));
         if (!keepsName) {
             name.ifPresent(claims::add);
         }
@@ -71,8 +71,8 @@ public final class ProviderHandovers implements OrderRule {
     /** Returns the claim that a change needs: a new name, its counted block or its type, for the three cases above. */
     private static Set<String> taken(Change change, PlanContext context) {
         Address address = change.address();
-        Optional<String> name = nameIn(Handover.after(change), address);
-        if (name.isPresent() && !name.equals(nameIn(Handover.before(change), address))) {
+        Optional<String> name = nameIn(change.valuesAfter(), address);
+        if (name.isPresent() && !name.equals(nameIn(change.valuesBefore(), address))) {
             return Set.of(name.get());
         } else if (change instanceof Change.Replace) {
             return address.isCounted() ? Set.of(address.block().toString()) : Set.of();

@@ -2,7 +2,6 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
@@ -35,11 +34,11 @@ final class PlannedRunChanges {
         for (Change change : plan.changes()) {
             switch (change) {
                 case Change.NoOp _ -> {}
-                case Change.Create _ -> changes.add(of(Action.CREATE, change, List.of()));
-                case Change.Update update -> changes.add(of(Action.UPDATE, change, update.differences()));
-                case Change.Replace replace -> changes.add(of(Action.REPLACE, change, replace.differences()));
-                case Change.Delete _ -> changes.add(of(Action.DELETE, change, List.of()));
-                case Change.Forget _ -> changes.add(of(Action.FORGET, change, List.of()));
+                case Change.Create _ -> changes.add(of(Action.CREATE, change));
+                case Change.Update _ -> changes.add(of(Action.UPDATE, change));
+                case Change.Replace _ -> changes.add(of(Action.REPLACE, change));
+                case Change.Delete _ -> changes.add(of(Action.DELETE, change));
+                case Change.Forget _ -> changes.add(of(Action.FORGET, change));
             }
         }
         plan.omissions().deferred().stream()
@@ -56,9 +55,9 @@ final class PlannedRunChanges {
         return changes;
     }
 
-    private static RunChange of(Action action, Change change, List<Difference> differences) {
+    private static RunChange of(Action action, Change change) {
         // The key of a map or a set is the user's data, so a path ends before its first one.
-        List<String> attributes = differences.stream()
+        List<String> attributes = change.differences().stream()
                 .map(difference -> difference.path()
                         .split(Kinds.isProviderResource(change.address().kind()) ? "[.\\[]" : "\\[", 2)[0])
                 .distinct()

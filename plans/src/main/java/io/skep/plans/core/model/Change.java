@@ -6,6 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Optional;
 
 /** The action that a plan takes on one resource. Each kind of change has its own symbol in plan output. */
 public sealed interface Change {
@@ -139,5 +140,30 @@ public sealed interface Change {
     /** Returns whether this change creates, updates or replaces the resource. */
     default boolean builds() {
         return this instanceof Create || this instanceof Update || this instanceof Replace;
+    }
+
+    /** Returns the resource's values before the change, unless it creates the resource or does not touch it. */
+    default Optional<Entries> valuesBefore() {
+        return switch (this) {
+            case Update update -> Optional.of(update.before());
+            case Replace replace -> Optional.of(replace.before());
+            case Delete delete -> Optional.of(delete.before());
+            case Create _, NoOp _, Forget _ -> Optional.empty();
+        };
+    }
+
+    /** Returns the resource's values after a change that {@link #builds} it. */
+    default Optional<Entries> valuesAfter() {
+        return switch (this) {
+            case Create create -> Optional.of(create.after());
+            case Update update -> Optional.of(update.after());
+            case Replace replace -> Optional.of(replace.after());
+            case Delete _, NoOp _, Forget _ -> Optional.empty();
+        };
+    }
+
+    /** Returns what an update or a replacement changes. Other changes have no differences. */
+    default List<Difference> differences() {
+        return List.of();
     }
 }

@@ -118,12 +118,7 @@ public final class JsonFragments {
     }
 
     static Value after(Change change) {
-        return switch (change) {
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Value.NOTHING;
-            case Change.Create create -> create.after();
-            case Change.Update update -> update.after();
-            case Change.Replace replace -> replace.after();
-        };
+        return change.valuesAfter().map(Value.class::cast).orElse(Value.NOTHING);
     }
 
     /** Returns the human-readable reason for a change, or an empty string if the change needs no explanation. */
