@@ -4,7 +4,6 @@ import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ValueResolver;
@@ -89,17 +88,8 @@ final class TestSnapshot {
     /** Returns the topology's checks, resolved as far as possible. */
     List<Check> checks() {
         return topology.directives().checks().stream()
-                .map(check -> new Check(
-                        check.name(),
-                        check.asserts().stream().map(this::resolve).toList()))
+                .map(check -> check.resolvedBy(deferred::resolveKnown))
                 .toList();
-    }
-
-    private Condition resolve(Condition condition) {
-        return new Condition(
-                deferred.resolveKnown(condition.value()),
-                deferred.resolveKnown(condition.message()),
-                condition.location());
     }
 
     /**

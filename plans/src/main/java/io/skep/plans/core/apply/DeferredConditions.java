@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -67,9 +66,7 @@ final class DeferredConditions {
     /** Evaluates the {@code check} blocks and returns a warning for each failed assertion. */
     List<Diagnostic> evaluateChecks() {
         return metadata.checks().stream()
-                .map(check -> new Check(
-                        check.name(),
-                        check.asserts().stream().map(this::resolveKnown).toList()))
+                .map(check -> check.resolvedBy(deferredValues::resolveKnown))
                 .flatMap(check -> check.failures().stream())
                 .toList();
     }
@@ -77,14 +74,7 @@ final class DeferredConditions {
     private Stream<Condition> failedConditions(List<Condition> conditions) {
         return conditions.stream()
                 .filter(condition -> condition.verdict() == Condition.Verdict.UNKNOWN)
-                .map(this::resolveKnown)
+                .map(condition -> condition.resolvedBy(deferredValues::resolveKnown))
                 .filter(condition -> condition.verdict() == Condition.Verdict.FAILS);
-    }
-
-    private Condition resolveKnown(Condition condition) {
-        return new Condition(
-                deferredValues.resolveKnown(condition.value()),
-                deferredValues.resolveKnown(condition.message()),
-                condition.location());
     }
 }

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.PlanWarnings;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The parts of a topology that control how resources change: lifecycles, moves, removals, imports
@@ -144,6 +146,15 @@ public record Directives(
     public record Check(String name, List<Condition> asserts) {
         public Check {
             asserts = List.copyOf(asserts);
+        }
+
+        /** Returns this check with the values in its assertions resolved by a function. */
+        public Check resolvedBy(UnaryOperator<Value> resolver) {
+            return new Check(
+                    name,
+                    asserts.stream()
+                            .map(assertion -> assertion.resolvedBy(resolver))
+                            .toList());
         }
 
         /** Returns a warning for each failed assertion. */

@@ -5,6 +5,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
+import java.util.function.UnaryOperator;
 
 /**
  * The condition of a {@code precondition}, {@code postcondition} or {@code assert} block.
@@ -50,5 +51,10 @@ public record Condition(
             return "The error message is not shown because it contains a sensitive value.";
         }
         return message instanceof Text(String text) ? text : "The error message is not known until after apply.";
+    }
+
+    /** Returns this condition with its value and message resolved by a function. */
+    public Condition resolvedBy(UnaryOperator<Value> resolver) {
+        return new Condition(resolver.apply(value), resolver.apply(message), location);
     }
 }

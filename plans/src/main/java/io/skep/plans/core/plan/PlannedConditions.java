@@ -77,7 +77,9 @@ record PlannedConditions(
 
     private List<Condition> evaluate(
             String conditionKind, String owner, List<Condition> conditions, Consumer<Diagnostic> onFailure) {
-        List<Condition> evaluated = conditions.stream().map(this::resolveKnown).toList();
+        List<Condition> evaluated = conditions.stream()
+                .map(condition -> condition.resolvedBy(valueResolver))
+                .toList();
         evaluated.stream()
                 .filter(condition -> condition.verdict() == Condition.Verdict.FAILS)
                 .forEach(condition -> onFailure.accept(Diagnostic.error(
@@ -93,11 +95,12 @@ record PlannedConditions(
      * after apply is returned as a check, because by then it can only produce a warning.
      */
     List<Check> evaluateChecks() {
-        List<Check> checks = new ArrayList<>(
-                directives.checks().stream().map(this::resolveKnown).toList());
+        List<Check> checks = new ArrayList<>(directives.checks().stream()
+                .map(check -> check.resolvedBy(valueResolver))
+                .toList());
         checks.forEach(check -> check.failures().forEach(diagnostics::add));
         directives.outputPreconditions().stream()
-                .map(this::resolveKnown)
+                .map(check -> check.resolvedBy(valueResolver))
                 .map(output -> new Check(output.name(), unknownConditions(output)))
                 .filter(output -> !output.asserts().isEmpty())
                 .forEach(checks::add);
@@ -108,15 +111,5 @@ record PlannedConditions(
         return evaluate("Precondition", output.name(), output.asserts(), diagnostics::add).stream()
                 .filter(condition -> condition.verdict() == Condition.Verdict.UNKNOWN)
                 .toList();
-    }
-
-    private Check resolveKnown(Check check) {
-        return new Check(
-                check.name(), check.asserts().stream().map(this::resolveKnown).toList());
-    }
-
-    private Condition resolveKnown(Condition condition) {
-        return new Condition(
-                valueResolver.apply(condition.value()), valueResolver.apply(condition.message()), condition.location());
     }
 }
