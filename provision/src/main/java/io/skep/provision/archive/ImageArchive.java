@@ -1,21 +1,16 @@
 package io.skep.provision.archive;
 
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.image.ImageContent;
-import java.io.BufferedInputStream;
+import io.skep.plans.image.ImageTar;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -56,7 +51,7 @@ public record ImageArchive(List<Image> images) {
      */
     public static ImageArchive read(Path file) throws IOException {
         try {
-            return new ImageArchive(parseImages(readManifest(file)));
+            return new ImageArchive(parseImages(ImageTar.readManifest(file)));
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
         }
@@ -70,18 +65,6 @@ public record ImageArchive(List<Image> images) {
                 .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
                 .collect(Collectors.joining(", ", "[", "]"));
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
-    }
-
-    /** Reads the content of each image in an archive, by the image's ID. */
-    public static Map<String, ImageContent> readContents(Path file) throws IOException {
-        Map<String, ImageContent> contents = new HashMap<>();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(openStream(file))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                String id = "sha256:" + parseDigest(entry.getName());
-                ImageContent.ofEntry(entry.getSize(), tar).ifPresent(content -> contents.put(id, content));
-            }
-        }
-        return contents;
     }
 
     /** Writes a valid archive that contains no images, for use as a placeholder. */
@@ -101,7 +84,7 @@ public record ImageArchive(List<Image> images) {
      * has names of its own, so that every image store reads the manifest.
      */
     public static void copyWithTag(Path from, Path to, String tag) throws IOException {
-        try (TarArchiveInputStream in = new TarArchiveInputStream(openStream(from));
+        try (TarArchiveInputStream in = ImageTar.open(from);
                 TarArchiveOutputStream out =
                         new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(to), 1 << 16))) {
             out.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
@@ -127,41 +110,13 @@ public record ImageArchive(List<Image> images) {
         }
     }
 
-    private static byte[] readManifest(Path file) throws IOException {
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(openStream(file))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
-                    return tar.readAllBytes();
-                }
-            }
-        }
-        throw new IOException("it has no manifest.json (`docker save` writes one)");
-    }
-
-    private static InputStream openStream(Path file) throws IOException {
-        BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
-        raw.mark(2);
-        boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
-        raw.reset();
-        return compressed ? new GZIPInputStream(raw, 1 << 16) : raw;
-    }
-
     private static List<Image> parseImages(byte[] manifest) {
         List<Image> images = new ArrayList<>();
         for (JsonNode image : JSON.readTree(manifest)) {
             List<String> tags = new ArrayList<>();
             image.path("RepoTags").forEach(tag -> tags.add(tag.asString()));
-            images.add(
-                    new Image(tags, "sha256:" + parseDigest(image.path("Config").asString(""))));
+            images.add(new Image(tags, ImageTar.imageId(image.path("Config").asString(""))));
         }
         return images;
-    }
-
-    /**
-     * Extracts the digest from a config path, which is {@code <digest>.json} in older archives and {@code
-     * blobs/sha256/<digest>} in newer ones.
-     */
-    private static String parseDigest(String config) {
-        return config.substring(config.lastIndexOf('/') + 1).replaceFirst("\\.json$", "");
     }
 }

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.image.ImageTar;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -205,8 +206,7 @@ final class ImageSupply {
         Files.delete(saved);
         List<ImageArchive.Image> images = ImageArchive.read(archive).images();
         if (images.isEmpty()
-                || !ImageArchive.readContents(archive)
-                        .containsKey(images.getFirst().id())) {
+                || !ImageTar.readContents(archive).containsKey(images.getFirst().id())) {
             return Optional.empty();
         }
         archives.add(archive.toString());

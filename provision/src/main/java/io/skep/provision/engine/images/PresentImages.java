@@ -1,6 +1,7 @@
 package io.skep.provision.engine.images;
 
 import io.skep.plans.image.ImageContent;
+import io.skep.plans.image.ImageTar;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -153,7 +154,7 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     private static Map<String, ImageContent> contentsOf(LocalFile file, ImageArchive.Image image) throws IOException {
         Map<String, ImageContent> contents = ARCHIVE_CONTENTS.get(image.id());
         if (contents == null) {
-            contents = ImageArchive.readContents(file.path());
+            contents = ImageTar.readContents(file.path());
             for (String id : contents.keySet()) {
                 ARCHIVE_CONTENTS.put(id, contents);
             }

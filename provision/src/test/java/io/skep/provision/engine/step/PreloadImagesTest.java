@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.image.ImageTar;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.daemon.FakeEngineHost;
@@ -143,7 +143,7 @@ class PreloadImagesTest {
 
     @Test
     void compares_layers_and_settings_in_the_containerd_store() throws Exception {
-        String layer = ImageArchive.readContents(directory.resolve("web.tar"))
+        String layer = ImageTar.readContents(directory.resolve("web.tar"))
                 .values()
                 .iterator()
                 .next()

@@ -1,21 +1,18 @@
 package io.skep.swarm.build.context;
 
 import io.skep.plans.image.ImageContent;
+import io.skep.plans.image.ImageTar;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,31 +26,18 @@ public record PreloadArchive(Path file, String manifest) {
         if (!Files.isRegularFile(file)) {
             throw new IOException("the image archive " + file + " does not exist");
         }
-        try (TarArchiveInputStream tar = open(file)) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
-                    return new PreloadArchive(file, EngineJson.write(EngineJson.parse(tar.readAllBytes())));
-                }
-            }
+        try {
+            return new PreloadArchive(file, EngineJson.write(EngineJson.parse(ImageTar.readManifest(file))));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
         }
-        throw new IOException(file + " is not an image archive: it has no manifest.json (`docker save` writes one)");
-    }
-
-    private static TarArchiveInputStream open(Path file) throws IOException {
-        BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file));
-        raw.mark(2);
-        boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
-        raw.reset();
-        return new TarArchiveInputStream(compressed ? new GZIPInputStream(raw) : raw);
     }
 
     /** Returns whether each tag of the archive names the same image on the engine. */
     public boolean isLoaded(EngineReader engine) throws IOException, RemoteException, InterruptedException {
         Map<String, ImageContent> contents = new HashMap<>();
         for (JsonNode image : EngineJson.parse(manifest)) {
-            String id = idOf(image.path("Config").asString(""));
+            String id = ImageTar.imageId(image.path("Config").asString(""));
             if (image.path("RepoTags").isEmpty()) {
                 return false;
             }
@@ -63,7 +47,7 @@ public record PreloadArchive(Path file, String manifest) {
                     return false;
                 } else if (!found.get().id().text().equals(id)) {
                     // The containerd store has IDs of its own.
-                    contents = contents.isEmpty() ? readContents() : contents;
+                    contents = contents.isEmpty() ? ImageTar.readContents(file) : contents;
                     if (!ImageContent.ofInspection(found.get().json()).isImageOf(contents, id)) {
                         return false;
                     }
@@ -71,20 +55,5 @@ public record PreloadArchive(Path file, String manifest) {
             }
         }
         return true;
-    }
-
-    private Map<String, ImageContent> readContents() throws IOException {
-        Map<String, ImageContent> contents = new HashMap<>();
-        try (TarArchiveInputStream tar = open(file)) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                String id = idOf(entry.getName());
-                ImageContent.ofEntry(entry.getSize(), tar).ifPresent(content -> contents.put(id, content));
-            }
-        }
-        return contents;
-    }
-
-    private static String idOf(String configPath) {
-        return "sha256:" + configPath.replaceAll(".*/|\\.json$", "");
     }
 }
