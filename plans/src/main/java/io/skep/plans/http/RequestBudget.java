@@ -115,7 +115,7 @@ public final class RequestBudget {
     }
 
     /** Reserves the earliest time at which a request may be sent, and returns the wait until then. */
-    private synchronized Duration reserveSlot() {
+    public synchronized Duration reserveSlot() {
         Instant now = clock.instant();
         Instant slot = latest(now, resumeAt);
         if (slots.size() == limit) {
@@ -125,7 +125,8 @@ public final class RequestBudget {
         return Duration.between(now, slot);
     }
 
-    private synchronized void pauseFor(Duration wait) {
+    /** Holds back all requests for a while. */
+    public synchronized void pauseFor(Duration wait) {
         resumeAt = latest(resumeAt, clock.instant().plus(wait));
     }
 

@@ -1,10 +1,8 @@
 package io.skep.drivers.google;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.http.RequestBudget;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
@@ -21,18 +19,16 @@ final class ComputeRateLimit {
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private final Pace clock;
-    /** When the latest requests were or will be sent, oldest first. */
-    private final Deque<Instant> slots = new ArrayDeque<>();
-
-    private Instant resumeAt = Instant.MIN;
+    private final RequestBudget budget;
 
     ComputeRateLimit(Pace clock) {
         this.clock = clock;
+        this.budget = new RequestBudget("Compute Engine", REQUESTS_PER_MINUTE, WINDOW, clock::now, clock::pause);
     }
 
     /** Waits until a request may be sent. */
     void acquire(Consumer<String> progress) throws InterruptedException {
-        Duration wait = reserveSlot();
+        Duration wait = budget.reserveSlot();
         if (wait.toSeconds() > 0) {
             progress.accept("Waiting " + wait.toSeconds() + "s for the rate limit of Compute Engine");
         }
@@ -42,21 +38,7 @@ final class ComputeRateLimit {
     }
 
     /** Holds back all requests until the quota has refilled. */
-    synchronized void recordRejection() {
-        resumeAt = clock.now().plus(WINDOW);
-    }
-
-    private synchronized Duration reserveSlot() {
-        Instant now = clock.now();
-        Instant slot = latest(now, resumeAt);
-        if (slots.size() == REQUESTS_PER_MINUTE) {
-            slot = latest(slot, slots.removeFirst().plus(WINDOW));
-        }
-        slots.addLast(slot);
-        return Duration.between(now, slot);
-    }
-
-    private static Instant latest(Instant first, Instant second) {
-        return first.isAfter(second) ? first : second;
+    void recordRejection() {
+        budget.pauseFor(WINDOW);
     }
 }
