@@ -7,4 +7,16 @@ public record CommandResult(int exitCode, String stdout, String stderr) {
     public boolean isSuccess() {
         return exitCode == 0;
     }
+
+    /**
+     * Returns the standard output of a command that succeeded.
+     *
+     * @throws RemoteException which is not retryable, with {@code failure} and the command's error output
+     */
+    public String requireSuccess(String failure) throws RemoteException {
+        if (!isSuccess()) {
+            throw new RemoteException(failure + ": " + stderr.strip(), /* retryable= */ false);
+        }
+        return stdout;
+    }
 }

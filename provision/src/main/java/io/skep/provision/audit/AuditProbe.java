@@ -117,10 +117,7 @@ public final class AuditProbe {
     /** Collects a host's audit data in one round trip. */
     public static AuditFacts collect(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult result = host.query(COMMAND);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    "the audit script failed: " + result.stderr().strip(), false);
-        }
+        result.requireSuccess("the audit script failed");
         return AuditFacts.parse(result.stdout());
     }
 }

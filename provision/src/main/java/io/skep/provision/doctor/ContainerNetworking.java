@@ -62,12 +62,7 @@ public final class ContainerNetworking {
     public static Optional<Problem> check(String name, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         CommandResult result = host.query(COMMAND);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    name + ": container networking could not be checked: "
-                            + result.stderr().strip(),
-                    /* retryable= */ false);
-        }
+        result.requireSuccess(name + ": container networking could not be checked");
         List<String> faults = result.stdout()
                 .lines()
                 .filter(line -> !line.isBlank() && !Scripts.isAnswer(line))

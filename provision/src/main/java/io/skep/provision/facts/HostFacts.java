@@ -85,12 +85,7 @@ public record HostFacts(
 
     private static HostFacts read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.query(COMMAND);
-        if (!output.isSuccess()) {
-            throw new RemoteException(
-                    "cannot detect the host's operating system: "
-                            + output.stderr().strip(),
-                    false);
-        }
+        output.requireSuccess("cannot detect the host's operating system");
         return parse(output.stdout());
     }
 

@@ -92,13 +92,7 @@ record TimerCommands(String group) {
     }
 
     static String output(CommandResult result, Address host, String verb) throws RemoteException {
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    host.label() + ": cannot " + verb + " the timers: "
-                            + result.stderr().strip(),
-                    false);
-        }
-        return result.stdout();
+        return result.requireSuccess(host.label() + ": cannot " + verb + " the timers");
     }
 
     /** Answers as a host with systemd would. Its timers never elapse. */

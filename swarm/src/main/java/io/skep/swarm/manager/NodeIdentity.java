@@ -69,12 +69,7 @@ public record NodeIdentity(String clusterId, String nodeId, boolean isManager) {
     public static Optional<NodeIdentity> read(Address host, ReadOnlyConnection machine)
             throws RemoteException, InterruptedException {
         CommandResult output = machine.query(READ_CERTIFICATE);
-        if (!output.isSuccess()) {
-            throw new RemoteException(
-                    host.label() + ": cannot read the swarm node certificate: "
-                            + output.stderr().strip(),
-                    false);
-        }
+        output.requireSuccess(host.label() + ": cannot read the swarm node certificate");
         return parse(output.stdout());
     }
 

@@ -210,13 +210,7 @@ public final class ClusterCopy implements AutoCloseable {
         try {
             CommandResult result =
                     LocalProcess.quiet(command, Duration.ofMinutes(5)).run();
-            if (!result.isSuccess()) {
-                throw new RemoteException(
-                        "`" + String.join(" ", command) + "` failed: "
-                                + result.stderr().strip(),
-                        false);
-            }
-            return result.stdout();
+            return result.requireSuccess("`" + String.join(" ", command) + "` failed");
         } catch (IOException e) {
             throw new RemoteException("cannot run docker: " + e.getMessage(), false, e)
                     .advising(NextStep.manual(

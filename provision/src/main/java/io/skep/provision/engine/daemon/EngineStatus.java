@@ -164,12 +164,7 @@ public record EngineStatus(
 
     public static EngineStatus read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.query(COMMAND);
-        if (!output.isSuccess()) {
-            throw new RemoteException(
-                    "cannot read the status of Docker Engine: "
-                            + output.stderr().strip(),
-                    /* retryable= */ false);
-        }
+        output.requireSuccess("cannot read the status of Docker Engine");
         EngineStatus status = parse(output.stdout());
         if (!status.installIncomplete() && output.stdout().lines().anyMatch("without-cli"::equals)) {
             throw new MissingCliException();

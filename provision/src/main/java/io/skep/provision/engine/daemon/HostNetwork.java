@@ -40,10 +40,7 @@ public record HostNetwork(List<String> addresses, boolean listening, boolean soc
 
     static HostNetwork read(ReadOnlyConnection host, int port) throws RemoteException, InterruptedException {
         CommandResult output = host.query(readCommand(port));
-        if (!output.isSuccess()) {
-            throw new RemoteException(
-                    "cannot read the host's addresses: " + output.stderr().strip(), false);
-        }
+        output.requireSuccess("cannot read the host's addresses");
         return parse(output.stdout());
     }
 

@@ -68,13 +68,7 @@ record WorkDirectory(EngineLocation location, Connection connection, Path local,
 
     private String require(Command command) throws RemoteException, InterruptedException {
         CommandResult result = connection.run(command);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    location.label() + ": cannot prepare an image in " + path + ": "
-                            + result.stderr().strip(),
-                    false);
-        }
-        return result.stdout();
+        return result.requireSuccess(location.label() + ": cannot prepare an image in " + path);
     }
 
     /** Returns the content of a small file. */
