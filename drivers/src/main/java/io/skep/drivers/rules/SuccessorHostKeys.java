@@ -17,15 +17,14 @@ import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Traversal;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -206,11 +205,8 @@ public final class SuccessorHostKeys implements PlanCheck {
 
     /** Returns whether any of the resources depends on another, directly or not. */
     private static boolean dependOn(PlanContext context, List<Address> resources, Address dependency) {
-        Set<Address> seen = new HashSet<>();
-        Deque<Address> queue = new ArrayDeque<>(resources);
-        while (!queue.isEmpty()) {
-            context.dependencies(queue.remove()).stream().filter(seen::add).forEach(queue::add);
-        }
-        return seen.contains(dependency);
+        return resources.stream()
+                .anyMatch(resource -> Traversal.from(context.dependencies(resource), context::dependencies)
+                        .contains(dependency));
     }
 }

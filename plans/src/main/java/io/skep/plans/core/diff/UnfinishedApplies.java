@@ -7,9 +7,7 @@ import io.skep.plans.core.state.RunChange.Progress;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
+import io.skep.plans.resource.Traversal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,17 +54,6 @@ public record UnfinishedApplies(State state, List<RunRecord> runs) {
 
     /** Returns the direct and indirect dependencies that the state records. */
     private Set<Address> dependenciesOf(Address address) {
-        Set<Address> found = new HashSet<>();
-        Deque<Address> open = new ArrayDeque<>(List.of(address));
-        while (!open.isEmpty()) {
-            state.resource(open.pop()).stream()
-                    .flatMap(stored -> stored.dependencies().stream())
-                    .forEach(dependency -> {
-                        if (found.add(dependency)) {
-                            open.push(dependency);
-                        }
-                    });
-        }
-        return found;
+        return Traversal.from(state.dependencies(address), state::dependencies);
     }
 }

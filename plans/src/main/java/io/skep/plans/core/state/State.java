@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -41,6 +42,11 @@ public record State(
     /** Returns the state of a resource, or empty if it is not in the state. */
     public Optional<ResourceState> resource(Address address) {
         return Optional.ofNullable(resources.get(address));
+    }
+
+    /** Returns the direct dependencies that the state records for a resource. One that is not in the state has none. */
+    public Set<Address> dependencies(Address address) {
+        return resource(address).<Set<Address>>map(ResourceState::dependencies).orElse(Set.of());
     }
 
     /** Returns the number of resources, without provider configurations and data sources. */

@@ -10,20 +10,17 @@ import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Traversal;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -136,15 +133,7 @@ public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
 
     /** Terraform lists every block that an object depends on, directly or not. */
     private List<String> dependencies(ResourceState start) {
-        Set<Address> seen = new HashSet<>();
-        Deque<Address> queue = new ArrayDeque<>(start.dependencies());
-        while (!queue.isEmpty()) {
-            Address next = queue.remove();
-            if (seen.add(next)) {
-                state.resource(next).ifPresent(stored -> queue.addAll(stored.dependencies()));
-            }
-        }
-        return seen.stream()
+        return Traversal.from(start.dependencies(), state::dependencies).stream()
                 .filter(address -> Kinds.isProviderResource(address.kind()))
                 .map(TerraformState::blockOf)
                 .filter(block -> !block.equals(TerraformState.blockOf(start.address())))

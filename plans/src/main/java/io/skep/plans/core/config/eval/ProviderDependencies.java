@@ -6,9 +6,9 @@ import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import java.util.ArrayDeque;
+import io.skep.plans.resource.Traversal;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -94,15 +94,9 @@ final class ProviderDependencies {
      * dependency's own dependencies are added in the same way.
      */
     private static SortedSet<Address> reachable(Topology topology, Resource start, Predicate<Address> passesThrough) {
-        SortedSet<Address> found = new TreeSet<>();
-        Deque<Address> queue = new ArrayDeque<>(start.dependencies());
-        while (!queue.isEmpty()) {
-            Address next = queue.remove();
+        return new TreeSet<>(Traversal.from(start.dependencies(), next -> {
             Resource resource = topology.resources().get(next);
-            if (found.add(next) && resource != null && passesThrough.test(next)) {
-                queue.addAll(resource.dependencies());
-            }
-        }
-        return found;
+            return resource != null && passesThrough.test(next) ? resource.dependencies() : Set.of();
+        }));
     }
 }
