@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -82,32 +82,8 @@ public record KnownHostsFile(List<Line> lines) {
         if (patterns.startsWith("|1|")) {
             return matchesHashedName(patterns, name);
         }
-        boolean found = false;
-        for (String pattern : patterns.split(",", -1)) {
-            boolean negated = pattern.startsWith("!");
-            if (compileWildcard(negated ? pattern.substring(1) : pattern)
-                    .matcher(name)
-                    .matches()) {
-                if (negated) {
-                    return false;
-                }
-                found = true;
-            }
-        }
-        return found;
-    }
-
-    private static Pattern compileWildcard(String pattern) {
-        StringBuilder expression = new StringBuilder();
-        for (int index = 0; index < pattern.length(); index++) {
-            char character = pattern.charAt(index);
-            switch (character) {
-                case '*' -> expression.append(".*");
-                case '?' -> expression.append('.');
-                default -> expression.append(Pattern.quote(String.valueOf(character)));
-            }
-        }
-        return Pattern.compile(expression.toString(), Pattern.CASE_INSENSITIVE);
+        List<String> inLowerCase = List.of(patterns.toLowerCase(Locale.ROOT).split(",", -1));
+        return new HostPatterns(inLowerCase).matchesHost(name.toLowerCase(Locale.ROOT));
     }
 
     private static boolean matchesHashedName(String hashed, String name) {

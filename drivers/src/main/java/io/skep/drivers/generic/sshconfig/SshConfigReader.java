@@ -2,6 +2,7 @@ package io.skep.drivers.generic.sshconfig;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.remote.HostPatterns;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

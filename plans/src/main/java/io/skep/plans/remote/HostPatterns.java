@@ -1,15 +1,15 @@
-package io.skep.drivers.generic.sshconfig;
+package io.skep.plans.remote;
 
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The patterns of a {@code Host} line. A host matches if at least one plain pattern and no negated ({@code !}) pattern
- * matches it.
+ * A list of OpenSSH's patterns, as in a {@code Host} line or in known_hosts. A host matches if at least one plain
+ * pattern and no negated ({@code !}) pattern matches it. Case matters.
  */
-record HostPatterns(List<String> patterns) {
+public record HostPatterns(List<String> patterns) {
 
-    boolean matchesHost(String host) {
+    public boolean matchesHost(String host) {
         boolean matched = false;
         for (String pattern : patterns) {
             boolean negated = pattern.startsWith("!");
@@ -24,7 +24,7 @@ record HostPatterns(List<String> patterns) {
     }
 
     /** Returns whether the text matches a pattern with the wildcards {@code *} and {@code ?}. */
-    static boolean matches(String pattern, String text) {
+    public static boolean matches(String pattern, String text) {
         StringBuilder regex = new StringBuilder();
         pattern.codePoints()
                 .forEach(codePoint -> regex.append(
