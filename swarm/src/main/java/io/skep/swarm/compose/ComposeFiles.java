@@ -191,14 +191,9 @@ public final class ComposeFiles {
             if (services.entries().isEmpty()) {
                 return file;
             }
-            SequencedMap<String, Entry> resolved = new LinkedHashMap<>();
-            services.entries()
-                    .forEach((name, entry) -> resolved.put(
-                            name,
-                            entry.value() instanceof Mapping service
-                                    ? new Entry(entry.keyRange(), resolveService(service, name, file, path, List.of()))
-                                    : entry));
-            return file.with("services", new Mapping(resolved, services.range(), services.mergeTag()));
+            Mapping resolved = services.mapValues((name, value) ->
+                    value instanceof Mapping service ? resolveService(service, name, file, path, List.of()) : value);
+            return file.with("services", resolved);
         }
 
         private Mapping resolveService(Mapping service, String name, Mapping file, String path, List<String> chain) {

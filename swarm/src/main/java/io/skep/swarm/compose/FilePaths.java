@@ -6,9 +6,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -77,14 +75,8 @@ public final class FilePaths {
             if (!(value instanceof Mapping section)) {
                 return value;
             }
-            SequencedMap<String, Entry> changed = new LinkedHashMap<>();
-            section.entries()
-                    .forEach((name, entry) -> changed.put(
-                            name,
-                            entry.value() instanceof Mapping definition
-                                    ? new Entry(entry.keyRange(), change.apply(definition))
-                                    : entry));
-            return new Mapping(changed, section.range(), section.mergeTag());
+            return section.mapValues(
+                    (_, entry) -> entry instanceof Mapping definition ? change.apply(definition) : entry);
         });
     }
 

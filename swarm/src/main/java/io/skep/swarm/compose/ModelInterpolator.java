@@ -3,15 +3,12 @@ package io.skep.swarm.compose;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import io.skep.swarm.warning.StackWarnings;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -55,11 +52,7 @@ public final class ModelInterpolator {
     }
 
     Mapping interpolate(Mapping mapping) {
-        SequencedMap<String, Entry> expanded = new LinkedHashMap<>();
-        mapping.entries()
-                .forEach((key, entry) ->
-                        expanded.put(key, new Entry(entry.keyRange(), interpolateValue(entry.value()))));
-        Mapping result = new Mapping(expanded, mapping.range(), mapping.mergeTag());
+        Mapping result = mapping.mapValues((_, value) -> interpolateValue(value));
         // A mapping with a source mounts something, such as a secret. Warn if its mode comes from a
         // variable and would mean different numbers in octal and in decimal.
         if (mapping.text("source").isPresent()

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 
 /**
  * An immutable node of a Compose file with its source location. Mapping keys keep their order, and YAML merge keys are
@@ -100,6 +101,14 @@ public sealed interface YamlNode {
         /** Returns a copy with a new value for an existing key. */
         public Mapping with(String key, YamlNode value) {
             return with(key, new Entry(keyRange(key), value));
+        }
+
+        /** Returns a copy in which a function of each key and its value gives the new value. */
+        public Mapping mapValues(BiFunction<String, YamlNode, YamlNode> change) {
+            SequencedMap<String, Entry> changed = new LinkedHashMap<>();
+            entries.forEach((key, entry) ->
+                    changed.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
+            return new Mapping(changed, range, mergeTag);
         }
 
         /** Returns a copy without the key. */
