@@ -40,19 +40,7 @@ final class CollectionEvaluator {
     }
 
     Value evaluateTuple(TupleConstructor tuple, Scope scope) {
-        List<EvaluationFailure> failures = new ArrayList<>();
-        List<Value> items = new ArrayList<>();
-        for (Expression item : tuple.items()) {
-            try {
-                items.add(evaluator.evaluateOrThrow(item, scope));
-            } catch (EvaluationFailure failure) {
-                failures.add(failure);
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw EvaluationFailure.combine(failures);
-        }
-        return chargeBudget(new Items(items), tuple);
+        return chargeBudget(new Items(evaluator.evaluateAll(tuple.items(), scope)), tuple);
     }
 
     Value evaluateObject(ObjectConstructor object, Scope scope) {
