@@ -48,9 +48,9 @@ public final class VariableValueCollector {
     private final boolean isTerraformRoot;
 
     public VariableValueCollector(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
-        this.isTerraformRoot = declarations.isTerraformRoot();
         this.declaredNames = declarations.variables().keySet();
         this.mayBeSensitive = declarations.hasSensitiveVariable();
+        this.isTerraformRoot = declarations.isTerraformRoot();
         this.files = files;
         this.diagnostics = diagnostics;
     }
