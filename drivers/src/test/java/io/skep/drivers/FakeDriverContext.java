@@ -5,7 +5,9 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -36,6 +38,11 @@ public final class FakeDriverContext implements ApplyContext {
     @Override
     public Observed observed(Address address) {
         return new Observed.Absent();
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
     }
 
     @Override

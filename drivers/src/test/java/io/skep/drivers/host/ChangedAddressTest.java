@@ -13,7 +13,9 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -76,6 +78,11 @@ class ChangedAddressTest {
 
     /** A state in which the host is a node at its old address, and a network in which one address responds. */
     private record OneMachine(String respondingAddress) implements ReadContext, ReadOnlyConnection {
+        @Override
+        public Reachability reachability(Address host) {
+            return Observations.reachability(observed(host), observed(host.engine()));
+        }
+
         @Override
         public Ownership ownership() {
             return new Ownership("shop", "lineage");

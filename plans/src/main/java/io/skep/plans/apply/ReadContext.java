@@ -5,7 +5,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -47,18 +47,8 @@ public interface ReadContext {
      */
     Observed observed(Address address);
 
-    /**
-     * Returns whether the machine of a host in the state did not answer the refresh. During a refresh, this is known
-     * once the host's engine has been read.
-     */
-    default boolean isSilent(Address host) {
-        return Silence.reason(observed(host)).isPresent();
-    }
-
-    /** Returns whether a silent host's machine runs and keeps skep out. No advice may treat such a host as lost. */
-    default boolean isLockedOut(Address host) {
-        return Silence.isLockOut(observed(host));
-    }
+    /** Returns the condition in which this run found a host. During a refresh, it is final once the host's engine has been read. */
+    Reachability reachability(Address host);
 
     /**
      * Returns whether a resource is known to be slated for removal: during planning, because the topology omits it; in

@@ -1,5 +1,7 @@
 package io.skep.plans.concurrent;
 
+import io.skep.plans.retry.RetryPolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs one read for each item of a list, at the same time, so that their round trips overlap. */
 public final class FanOut {
@@ -45,7 +49,7 @@ public final class FanOut {
     }
 
     /** A read that runs in the background. Closing it interrupts a read that has not finished. */
-    public static final class Pending<R> implements AutoCloseable {
+    public static final class Pending<R, E extends Exception> implements AutoCloseable {
 
         private final FutureTask<R> task;
 
@@ -54,11 +58,23 @@ public final class FanOut {
         }
 
         /** Waits for the result, or throws the read's failure. */
-        public R get() throws InterruptedException {
+        public R get() throws E, InterruptedException {
             try {
                 return task.get();
             } catch (ExecutionException e) {
-                throw FanOut.<RuntimeException>causeOf(e);
+                throw FanOut.<E>causeOf(e);
+            }
+        }
+
+        /** Returns whether the read has ended within a time, with a result or a failure. */
+        public boolean endsWithin(Duration limit) throws InterruptedException {
+            try {
+                task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                return true;
+            } catch (ExecutionException _) {
+                return true;
+            } catch (TimeoutException _) {
+                return false;
             }
         }
 
@@ -68,14 +84,9 @@ public final class FanOut {
         }
     }
 
-    /** A read that reports an unreachable host in its result. */
-    public interface Query<R> {
-        R get() throws InterruptedException;
-    }
-
     /** Starts a read, so that the caller can do another in the meantime. */
-    public static <R> Pending<R> start(Query<R> query) {
-        FutureTask<R> task = new FutureTask<>(query::get);
+    public static <R, E extends Exception> Pending<R, E> start(RetryPolicy.Probe<R, E> read) {
+        FutureTask<R> task = new FutureTask<>(read::run);
         Thread.startVirtualThread(task);
         return new Pending<>(task);
     }

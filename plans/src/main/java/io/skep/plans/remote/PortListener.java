@@ -26,7 +26,7 @@ public record PortListener(String address, String ports, String user, Optional<S
             sockets=$(ss -Hlntup 2> /dev/null || netstat -lntup) || exit
             printf '%s\\n' "$sockets" | sed 's/^/socket /'
             [ -d "/proc/$(cat /var/run/docker.pid 2> /dev/null || echo none)" ] || exit 0
-            DOCKER_HOST=unix:///var/run/docker.sock timeout 30 docker ps \\
+            timeout 30 docker ps \\
                 --format 'container {{.Names}} service={{.Label "com.docker.swarm.service.name"}} {{.Ports}}'
             """);
 

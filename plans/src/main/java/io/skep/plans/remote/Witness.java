@@ -12,6 +12,9 @@ public interface Witness {
     /** Returns whether the host is known to be down. Returns false if that cannot be told. */
     boolean reportsDown() throws InterruptedException;
 
+    /** Tells the user that a read is waiting for the host, and why. */
+    default void showWait(String line) {}
+
     /** Returns whether the host is known to have accepted logins at this address and port, so that neither is mistyped. */
     default boolean knowsEndpoint() {
         return false;

@@ -3,26 +3,13 @@ package io.skep.plans.resource;
 import io.skep.plans.failure.Advised;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /** The result of reading one resource: present, absent, unreachable or foreign. */
 public sealed interface Observed {
 
-    /**
-     * The name of an extra observed value that is true if a host's driver cannot reach the host because it is not
-     * running.
-     */
-    String STOPPED = "stopped";
-
     /** The name of an extra observed value that holds the new address of a host, until the state has it. */
     String MOVED_TO = "moved_to";
-
-    /** Returns whether this is a host that exists but is not running. Reads do not wait for such a host to respond. */
-    default boolean isStopped() {
-        return this instanceof Present present
-                && Values.boolOf(present.values(), STOPPED).orElse(false);
-    }
 
     /**
      * The resource exists and belongs to this state.

@@ -10,7 +10,9 @@ import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -169,8 +171,8 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
-    public SortedSet<Address> silentHosts() {
-        return Collections.emptySortedSet();
+    public Reachability reachability(Address host) {
+        return Observations.withoutSilence(observed).reachability(host);
     }
 
     @Override
@@ -190,11 +192,6 @@ public final class FakePlanContext implements PlanContext {
 
     @Override
     public boolean erasesVolumes() {
-        return false;
-    }
-
-    @Override
-    public boolean isLost(Address host) {
         return false;
     }
 

@@ -242,7 +242,9 @@ public final class EngineSteps {
         EngineOutputs outputs = EngineOutputs.of(
                 context.observed(address) instanceof Observed.Present(Entries _, Entries observed)
                         ? observed
-                        : context.observed(address.host()).isStopped() ? context.storedOutputs(address) : Entries.NONE);
+                        : context.reachability(address.host()).isStopped()
+                                ? context.storedOutputs(address)
+                                : Entries.NONE);
         Optional<String> interruptedVersion = context.isPending(address)
                 ? outputs.previousVersion().filter(text -> !text.isEmpty())
                 : Optional.empty();

@@ -7,7 +7,6 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.Leftovers;
@@ -28,7 +27,7 @@ final class FirstInstallation {
     /** Reads the host in one round trip, unless it does not exist yet. */
     static List<Diagnostic> warnings(ReadContext context, Resource engine) throws InterruptedException {
         Address host = engine.address().host();
-        if (!(context.observed(host) instanceof Observed.Present present) || present.isStopped()) {
+        if (!context.reachability(host).machineRuns()) {
             return List.of();
         }
         try {

@@ -56,7 +56,7 @@ public final class ClosedPortSurvey implements Forecast.Surveyed {
 
     private static Optional<ClosedPorts> read(ReadContext context, Address host, FirewallSpec after)
             throws InterruptedException {
-        if (context.observed(host).isStopped()) {
+        if (context.reachability(host).isStopped()) {
             return Optional.of(new ClosedPorts(host, true, List.of()));
         }
         try {

@@ -123,7 +123,7 @@ public final class FirewallsAroundMembership implements OrderRule {
         for (Address host : context.awaitedHosts()) {
             Address firewall = host.as(FirewallType.KIND);
             if (membersChange
-                    && !context.isLost(host)
+                    && !context.reachability(host).isLost()
                     && FirewallSpec.of(context.storedOutputs(firewall)).member()) {
                 skipped.put(firewall, "the swarm's members change, and " + host.label() + " does not answer");
             }

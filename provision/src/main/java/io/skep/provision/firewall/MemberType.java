@@ -96,8 +96,7 @@ public final class MemberType implements ResourceType, Diffing, OnHosts, Rehears
 
     private static boolean hasMoved(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address host = target.address().host();
-        Observed observed = context.observed(host);
-        if (target.desired().isEmpty() || !(observed instanceof Observed.Present) || observed.isStopped()) {
+        if (target.desired().isEmpty() || !context.reachability(host).machineRuns()) {
             return false;
         }
         try {

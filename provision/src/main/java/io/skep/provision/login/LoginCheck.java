@@ -73,7 +73,7 @@ public final class LoginCheck implements PlanCheck {
 
     private static boolean isSetUpByPlan(PlanContext context, Address host) {
         return context.change(host.engine()) instanceof Change.Create
-                && !context.observed(host).isStopped()
+                && !context.reachability(host).isStopped()
                 && !context.isPending(host)
                 && !(context.change(host) instanceof Change.Replace);
     }

@@ -7,7 +7,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.setting.HostSettings;
 import java.util.Collection;
@@ -81,7 +80,7 @@ final class MeshPeers {
             return false;
         }
         try {
-            if (!wasReached(context, host)) {
+            if (!context.reachability(host).isReadable()) {
                 new TunnelControl(host, device).read(context);
             }
             return true;
@@ -89,12 +88,5 @@ final class MeshPeers {
             context.progress("note: skipping " + device + " on " + host.label() + ": " + failure.getMessage());
             return false;
         }
-    }
-
-    private static boolean wasReached(ReadContext context, Address host) {
-        return context.observed(host) instanceof Observed.Present
-                && !context.observed(host).isStopped()
-                && !context.isSilent(host)
-                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
     }
 }

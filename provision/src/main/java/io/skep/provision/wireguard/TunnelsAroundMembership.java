@@ -50,7 +50,7 @@ public final class TunnelsAroundMembership implements OrderRule {
             MeshPeer peer = TunnelAddresses.before(context, tunnel);
             if (!peer.publicKey().isEmpty()
                     && context.awaitedHosts().contains(peer.hostAddress())
-                    && !context.isLost(peer.hostAddress())
+                    && !context.reachability(peer.hostAddress()).isLost()
                     && context.addresses(Kinds.WIREGUARD).stream()
                             .anyMatch(
                                     other -> MeshPeers.arePeers(tunnel, other) && changesPeer(context.change(other)))) {

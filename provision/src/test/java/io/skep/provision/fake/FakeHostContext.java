@@ -8,7 +8,9 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -194,6 +196,11 @@ public final class FakeHostContext implements PreflightContext {
     @Override
     public Path dataDirectory() {
         return directory.resolve(".skep");
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
     }
 
     @Override

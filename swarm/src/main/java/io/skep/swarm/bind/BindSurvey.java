@@ -10,7 +10,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.nio.charset.StandardCharsets;
@@ -55,9 +54,7 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
         if (!sources.isEmpty()) {
             List<Address> hosts = scope.desired().apply(Kinds.NODE).keySet().stream()
                     .map(Address::host)
-                    .filter(host -> context.observed(host) instanceof Observed.Present
-                            && !context.observed(host).isStopped()
-                            && !(context.observed(host.engine()) instanceof Observed.Unreachable))
+                    .filter(host -> context.reachability(host).isReadable())
                     .toList();
             List<Optional<Set<String>>> answers =
                     FanOut.map(hosts, scope.parallelism(), host -> ask(context, host, sources));

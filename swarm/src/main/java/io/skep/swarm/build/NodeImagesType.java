@@ -204,8 +204,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
         Address address = desired.address();
-        Observed host = context.observed(address.host());
-        if (!(host instanceof Observed.Present) || host.isStopped() || observed instanceof Observed.Unreachable) {
+        if (!context.reachability(address.host()).machineRuns() || observed instanceof Observed.Unreachable) {
             return PinnedSpec.NONE;
         }
         Platform actual;

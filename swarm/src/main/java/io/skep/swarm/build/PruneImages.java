@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
@@ -47,7 +48,10 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
     private static void prune(ApplyContext context, String repository, ImagePruner.Retained retained)
             throws InterruptedException {
         for (EngineLocation node : NodeImagesType.locations(context)) {
-            if (node.host().filter(context::isSilent).isPresent()) {
+            if (node.host()
+                    .map(context::reachability)
+                    .filter(Reachability::isSilent)
+                    .isPresent()) {
                 // The node prunes its images when it gets the ones that it has missed.
                 continue;
             }

@@ -12,7 +12,6 @@ import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
@@ -59,10 +58,7 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
 
     /** The swarm does not wait for a host that the same apply creates or starts. */
     private static boolean isRunning(PlanContext context, Address host) {
-        return context.observed(host) instanceof Observed.Present
-                && !context.observed(host).isStopped()
-                && !(context.change(host) instanceof Change.Replace)
-                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
+        return context.reachability(host).isReadable() && !(context.change(host) instanceof Change.Replace);
     }
 
     static NewSwarmNetwork read(ApplyContext context, Address host, Entries spec)

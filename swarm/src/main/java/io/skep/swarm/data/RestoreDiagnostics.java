@@ -52,14 +52,14 @@ final class RestoreDiagnostics {
     private static Optional<Address> lostHolder(PlanContext context, Address volume) {
         return LocalVolumeSpec.before(context, volume)
                 .map(LocalVolumeSpec::hostAddress)
-                .filter(context::isLost);
+                .filter(host -> context.reachability(host).isLost());
     }
 
     /** Says what giving up a host cannot do, and which of its volumes the topology still leaves there. */
     static List<Diagnostic> ofLostHosts(PlanContext context) {
         List<Diagnostic> found = new ArrayList<>();
         for (Address host : context.addresses(Kinds.HOST)) {
-            if (!context.isLost(host) && !leavesRunningSwarm(context, host)) {
+            if (!context.reachability(host).isLost() && !leavesRunningSwarm(context, host)) {
                 continue;
             }
             if (FenceNode.isNeeded(context, host)) {
@@ -76,7 +76,7 @@ final class RestoreDiagnostics {
 
     /** A silent host whose block is removed is given up even without {@code -lost}, unless it holds a volume. */
     private static boolean leavesRunningSwarm(PlanContext context, Address host) {
-        return context.silentHosts().contains(host)
+        return context.reachability(host).isSilent()
                 && context.change(host) instanceof Change.Delete
                 && context.change(host.node()) instanceof Change.Delete
                 && !context.desiredAddresses(Kinds.NODE).isEmpty();
@@ -152,8 +152,10 @@ final class RestoreDiagnostics {
     /** Returns the command that starts a volume empty. It repeats the flags that give up this plan's hosts. */
     private static NextStep startEmpty(PlanContext context, Address volume) {
         List<String> words = new ArrayList<>(List.of("apply"));
-        for (Address host :
-                context.addresses(Kinds.HOST).stream().filter(context::isLost).toList()) {
+        List<Address> lost = context.addresses(Kinds.HOST).stream()
+                .filter(host -> context.reachability(host).isLost())
+                .toList();
+        for (Address host : lost) {
             words.add(PlanOptions.lostOption(host));
             if (context.isReplacementRequested(host)) {
                 words.add("-replace=" + host);

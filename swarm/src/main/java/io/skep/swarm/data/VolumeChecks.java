@@ -10,7 +10,6 @@ import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -155,7 +154,7 @@ public final class VolumeChecks implements PlanCheck {
                     "Volume's host does not respond",
                     "This plan removes or replaces " + holder + ", but the data of " + volume
                             + " cannot be moved off it.",
-                    Silence.isLockOut(context.observed(before.hostAddress()))
+                    context.reachability(before.hostAddress()).isLockedOut()
                             ? LockedOutException.ADVICE
                             : "Bring " + holder + " back online. If it is lost, add "
                                     + Command.quote(PlanOptions.lostOption(before.hostAddress()))

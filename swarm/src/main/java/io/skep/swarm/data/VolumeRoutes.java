@@ -13,7 +13,7 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.impact.PlannedNode;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -108,7 +108,7 @@ final class VolumeRoutes {
      * cannot tell that a server is dead, so for such a host only the engine is forgotten, and that counts too.
      */
     private static boolean isGivenUp(PlanContext context, Address volume, Address host) {
-        if (context.isLost(host)) {
+        if (context.reachability(host).isLost()) {
             boolean isDeclaredThere = context.spec(volume)
                     .flatMap(LocalVolumeSpec::ifLocal)
                     .filter(spec -> spec.hostAddress().equals(host))
@@ -248,9 +248,7 @@ final class VolumeRoutes {
     }
 
     private boolean isInService(Address host) {
-        return context.observed(host.engine()) instanceof Observed.Present
-                && context.observed(host.node()) instanceof Observed.Present node
-                && ObservedNode.of(node.values()).isWorking();
+        return NodeStanding.of(context, host.node()).serves();
     }
 
     /**

@@ -4,7 +4,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.SnapshotListing;
@@ -30,7 +29,7 @@ public final class VolumeSnapshots {
                         Stream.of(Address.parseReference(Kinds.HOST, spec.host())),
                         NodeOutputs.storedManagers(context).stream().map(Address::host))
                 .distinct()
-                .filter(host -> context.observed(host) instanceof Observed.Present && !context.isSilent(host))
+                .filter(host -> context.reachability(host).machineAnswers())
                 .limit(3)
                 .toList();
         List<String> failures = new ArrayList<>();

@@ -174,7 +174,8 @@ final class VolumeTransfer {
     private VolumeCopy.Answer relay(String pass) throws RemoteException, InterruptedException {
         try (RemoteStream receiver = context.connect(target.host()).open(target.command("serve", List.of()));
                 RemoteStream sender = context.connect(source.host()).open(source.command("relay", List.of(pass)));
-                FanOut.Pending<String> replies = FanOut.start(() -> pump(receiver, sender, _ -> {}))) {
+                FanOut.Pending<String, RuntimeException> replies =
+                        FanOut.start(() -> pump(receiver, sender, _ -> {}))) {
             String failure = pump(sender, receiver, this::showProgress);
             if (!failure.isEmpty()) {
                 context.progress("the relay ended: " + failure + " " + replies.get());

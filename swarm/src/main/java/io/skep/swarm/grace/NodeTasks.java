@@ -5,7 +5,7 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
@@ -41,8 +41,8 @@ final class NodeTasks {
         this.node = node;
         this.nodeId = nodeId;
         this.managers = new ManagerPoll<>(context, manager -> listUnlessDown(manager, nodeId));
-        this.hostAnswers =
-                !context.isSilent(node.host()) && !(context.observed(node.host()) instanceof Observed.Absent);
+        Reachability host = context.reachability(node.host());
+        this.hostAnswers = !host.isSilent() && !(host instanceof Reachability.Absent);
     }
 
     /** Returns no list for a node that is down or gone, whose tasks keep their last state until it returns. */

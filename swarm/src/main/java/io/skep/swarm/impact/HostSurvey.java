@@ -56,7 +56,7 @@ final class HostSurvey {
         boolean losesContents = HostImpact.losesContents(host, effects);
         if (engine instanceof Observed.Absent
                 || context.observed(host) instanceof Observed.Absent
-                || (context.observed(host).isStopped() && !losesContents)) {
+                || (context.reachability(host).isStopped() && !losesContents)) {
             return HostImpact.untouched(host);
         } else if (engine instanceof Observed.Unreachable) {
             // The refresh has waited for this host already.

@@ -237,7 +237,7 @@ final class ServiceForecast {
     List<PlannedNode> silentHolders() {
         boolean areAllSilent = holders.stream()
                 .allMatch(node ->
-                        swarm.context().silentHosts().contains(node.address().host()));
+                        swarm.context().reachability(node.address().host()).isSilent());
         return areAllSilent ? holders : List.of();
     }
 

@@ -11,7 +11,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
@@ -140,9 +139,7 @@ public final class StandaloneCollisions implements PlanCheck {
                 .filter(change ->
                         change instanceof Change.Create && change.address().is(Kinds.NODE))
                 .map(change -> change.address().host())
-                .filter(host -> context.observed(host) instanceof Observed.Present
-                        && !context.observed(host).isStopped()
-                        && !(context.observed(host.engine()) instanceof Observed.Unreachable))
+                .filter(host -> context.reachability(host).isReadable())
                 .toList();
     }
 

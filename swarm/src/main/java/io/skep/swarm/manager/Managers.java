@@ -296,8 +296,8 @@ public final class Managers {
         List<Address> managers = NodeOutputs.storedManagers(context);
         boolean allStopped = !managers.isEmpty()
                 && managers.stream()
-                        .allMatch(node -> context.observed(node.host()).isStopped());
-        if (managers.stream().anyMatch(node -> context.isLockedOut(node.host()))) {
+                        .allMatch(node -> context.reachability(node.host()).isStopped());
+        if (managers.stream().anyMatch(node -> context.reachability(node.host()).isLockedOut())) {
             return NextStep.manual(LockedOutException.ADVICE);
         }
         return allStopped ? NextStep.skep("start", "-all") : BRING_BACK;
@@ -371,7 +371,9 @@ public final class Managers {
         Comparator<Address> byApiVersion = Comparator.comparing(
                 host -> NodeEngine.of(context.outputs(host.engine())).api());
         return hosts.stream()
-                .sorted(Comparator.comparing(context::isSilent).thenComparing(byApiVersion.reversed()))
+                .sorted(Comparator.comparing(
+                                (Address host) -> context.reachability(host).isSilent())
+                        .thenComparing(byApiVersion.reversed()))
                 .toList();
     }
 
@@ -395,7 +397,7 @@ public final class Managers {
      */
     private static boolean isGone(ReadContext context, Address host) {
         return context instanceof ApplyContext
-                ? context.observed(host).isStopped() && context.isBeingRemoved(host)
+                ? context.reachability(host).isStopped() && context.isBeingRemoved(host)
                 : context.observed(host) instanceof Observed.Absent;
     }
 

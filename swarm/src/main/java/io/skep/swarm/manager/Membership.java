@@ -4,7 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
@@ -158,11 +158,7 @@ public record Membership(
     }
 
     private static boolean isExpectedToRespond(ApplyContext context, Address host) {
-        boolean engineStopped = context.observed(host.engine()) instanceof Observed.Present engine
-                && !NodeEngine.of(engine.values()).running();
-        return context.observed(host) instanceof Observed.Present
-                && !context.isSilent(host)
-                && !context.observed(host).isStopped()
-                && !engineStopped;
+        Reachability found = context.reachability(host);
+        return found.machineAnswers() && !(found instanceof Reachability.EngineDown);
     }
 }

@@ -57,7 +57,8 @@ public record NodeOutputs(
 
     /** Like {@link #nodeWithId}, for a node that is to be asked something. Returns empty if its host is silent. */
     public static Optional<Address> answeringNodeWithId(ReadContext context, String id) {
-        return nodeWithId(context, id).filter(node -> !context.isSilent(node.host()));
+        return nodeWithId(context, id)
+                .filter(node -> !context.reachability(node.host()).isSilent());
     }
 
     /** Returns the nodes that are managers in the state. */

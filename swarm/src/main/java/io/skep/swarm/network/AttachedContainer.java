@@ -49,7 +49,7 @@ record AttachedContainer(String name, String host, boolean connectedLater) {
 
     private static Optional<ObjectNode> inspect(ReadContext context, Address host, String id)
             throws InterruptedException {
-        if (context.isSilent(host)) {
+        if (context.reachability(host).isSilent()) {
             return Optional.empty();
         }
         try {

@@ -125,7 +125,7 @@ final class NetworkRemover {
      */
     static void awaitRemovalOnNodes(ApplyContext context, String name, String id) throws InterruptedException {
         for (Address node : context.outputs(Kinds.NODE).keySet()) {
-            if (!context.isSilent(node.host())) {
+            if (!context.reachability(node.host()).isSilent()) {
                 awaitRemovalOnNode(context, node, name, id);
             }
         }

@@ -10,7 +10,6 @@ import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
@@ -40,7 +39,8 @@ final class JoiningHostNetworks {
         List<JoinNode> joins = plan.steps().stream()
                 .map(PlannedStep::step)
                 .flatMap(step -> step instanceof JoinNode join ? Stream.of(join) : Stream.empty())
-                .filter(join -> !createdOrDestroyed.contains(join.host()) && isRunning(context, join.host()))
+                .filter(join -> !createdOrDestroyed.contains(join.host())
+                        && context.reachability(join.host()).isReadable())
                 .toList();
         if (joins.isEmpty()
                 || createdOrDestroyed.contains(Cluster.ADDRESS)
@@ -57,12 +57,6 @@ final class JoiningHostNetworks {
             // The steps wait for what does not respond, and then make the same check.
             return List.of();
         }
-    }
-
-    private static boolean isRunning(ReadContext context, Address host) {
-        return context.observed(host) instanceof Observed.Present
-                && !context.observed(host).isStopped()
-                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
     }
 
     /** Leaves out the networks that the plan replaces or removes, because that may be the fix for the warning. */

@@ -75,7 +75,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                     .beforeDrain(
                             locksOnRestart(),
                             /* reboots= */ dependency.address().is(Kinds.HOST)));
-            if (context.observed(address.host()).isStopped()) {
+            if (context.reachability(address.host()).isStopped()) {
                 // A stopped host has no tasks to prepare for the drain, and may not have started by then.
                 steps.removeIf(RunHook.class::isInstance);
             }

@@ -11,7 +11,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.AbandonSwarm;
@@ -156,7 +156,7 @@ public final class SwarmPreflight {
         List<Address> managers =
                 NodeOutputs.storedManagers(context).stream().map(Address::host).toList();
         List<Address> stopped = managers.stream()
-                .filter(host -> context.observed(host).isStopped())
+                .filter(host -> context.reachability(host).isStopped())
                 .toList();
         boolean allGoneOrBeingDestroyed = managers.stream()
                 .allMatch(host -> context.observed(host) instanceof Observed.Absent
@@ -176,7 +176,7 @@ public final class SwarmPreflight {
         }
         NextStep forget = NextStep.manual(
                 "If the hosts are lost for good, add -forget-unreachable to remove them from the state. Otherwise, continue.");
-        boolean isLockedOut = managers.stream().map(context::observed).anyMatch(Silence::isLockOut);
+        boolean isLockedOut = managers.stream().map(context::reachability).anyMatch(Reachability::isLockedOut);
         List<NextStep> nextSteps = new ArrayList<>(isLockedOut ? List.of() : List.of(forget));
         nextSteps.addAll(stopped.isEmpty() ? unavailable.nextSteps() : List.of(NextStep.skep("start", "-all")));
         return List.of(Diagnostic.error("No manager can remove the nodes", unavailable.reason() + ".")

@@ -10,10 +10,10 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -189,8 +189,7 @@ final class ManagerTurns {
     /** The other managers still list a node whose host is stopped or does not answer. */
     private boolean responds(Address node) {
         return observed.reachable().contains(node)
-                && !context.observed(node.host()).isStopped()
-                && !(context.observed(node.engine()) instanceof Observed.Unreachable);
+                && NodeStanding.of(context, node).serves();
     }
 
     private boolean isOutOfService(Turn turn) {
@@ -242,10 +241,7 @@ final class ManagerTurns {
     private Diagnostic lostQuorum(PlannedQuorum quorum, Address node) {
         Diagnostic error = Diagnostic.error(
                         "The swarm would lose its quorum",
-                        (context.isCommand()
-                                        ? "This command restarts the engine on "
-                                        : "This plan changes the engine on ")
-                                + node.label() + ", and only "
+                        "The engine on " + node.label() + " would restart, and only "
                                 + quorum.countReachableExcept(node) + " of "
                                 + quorum.managers().size() + " managers would remain reachable.")
                 .withHint(

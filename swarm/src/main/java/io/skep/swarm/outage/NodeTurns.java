@@ -10,7 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +83,7 @@ final class NodeTurns {
         if (context.change(node) instanceof Change.Replace) {
             boolean inService = isMember(node)
                     && !wasLeftDrained(node)
-                    && !context.silentHosts().contains(node.host());
+                    && !context.reachability(node.host()).isSilent();
             Turn.Kind kind = inService ? Turn.Kind.REPLACEMENT : Turn.Kind.RECOVERY;
             return Optional.of(new Turn(node, kind, first, steps.backInService()));
         } else if (context.change(node) instanceof Change.Delete) {
@@ -199,9 +199,7 @@ final class NodeTurns {
     }
 
     private boolean isMember(Address node) {
-        return context.observed(node) instanceof Observed.Present present
-                && ObservedNode.of(present.values()).joined()
-                && !(context.change(node.host()) instanceof Change.Create);
+        return NodeStanding.of(context, node).isMember() && !(context.change(node.host()) instanceof Change.Create);
     }
 
     /** Returns whether an interrupted run has drained the node, so that going on takes nothing more out of service. */

@@ -6,11 +6,11 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.RaftQuorum;
+import io.skep.plans.resource.Reachability;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.node.drain.TaskSurvey;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
         managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
                 && NodeSpec.of(observed.values()).isManager()));
         TreeSet<Address> reachable = new TreeSet<>(managers);
-        reachable.removeIf(node -> !isReachable(context, node));
+        reachable.removeIf(node -> !NodeStanding.of(context, node).canServe());
         PlannedQuorum quorum = new PlannedQuorum(managers, reachable);
         return context.survey(TaskSurvey.class)
                 .map(survey -> quorum.asFound(context, survey))
@@ -65,17 +65,8 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
     }
 
     private static boolean isStopped(PlanContext context, Address node) {
-        return context.observed(node.host()).isStopped()
-                || (context.observed(node.engine()) instanceof Observed.Present engine
-                        && !NodeEngine.of(engine.values()).running());
-    }
-
-    /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
-    static boolean isReachable(PlanContext context, Address node) {
-        return context.observed(node.host()) instanceof Observed.Present
-                && !context.silentHosts().contains(node.host())
-                && context.observed(node) instanceof Observed.Present observed
-                && ObservedNode.of(observed.values()).isWorking();
+        Reachability host = context.reachability(node.host());
+        return host.isStopped() || host instanceof Reachability.EngineDown;
     }
 
     /** Returns the managers after one of them has had its turn. */

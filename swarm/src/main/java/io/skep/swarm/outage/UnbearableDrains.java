@@ -80,8 +80,8 @@ final class UnbearableDrains {
         PlannedQuorum quorum = PlannedQuorum.observed(context);
         PlannedQuorum inService = quorum.withDown(nodes);
         List<Address> silent = quorum.managers().stream()
-                .filter(manager -> context.silentHosts().contains(manager.host())
-                        || context.observed(manager.host()).isStopped())
+                .filter(manager -> context.reachability(manager.host()).isSilent()
+                        || context.reachability(manager.host()).isStopped())
                 .filter(manager -> !nodes.contains(manager))
                 .toList();
         return silent.isEmpty() || inService.holds()

@@ -10,12 +10,10 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.cluster.SwarmSpec;
-import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ClusterWarnings;
@@ -63,8 +61,8 @@ final class UnbearableOutages {
     static Optional<Diagnostic> warnOfFullBatch(PlanContext context, List<Turn> restarts) {
         List<Address> nodes = restarts.stream()
                 .map(Turn::node)
-                .filter(node ->
-                        isInService(context, node) && !context.silentHosts().contains(node.host()))
+                .filter(node -> NodeStanding.of(context, node).isInService()
+                        && !context.reachability(node.host()).isSilent())
                 .toList();
         if (nodes.isEmpty() || remainingBatch(context) >= 1) {
             return Optional.empty();
@@ -79,20 +77,15 @@ final class UnbearableOutages {
     private static List<Address> silentNodesInService(PlanContext context) {
         return context.awaitedHosts().stream()
                 .map(Address::node)
-                .filter(node -> isInService(context, node) && context.spec(node).isPresent())
+                .filter(node -> NodeStanding.of(context, node).isInService()
+                        && context.spec(node).isPresent())
                 .toList();
-    }
-
-    private static boolean isInService(PlanContext context, Address node) {
-        return context.observed(node) instanceof Observed.Present present
-                && ObservedNode.of(present.values()).joined()
-                && !NodeSpec.of(present.values()).isDrained();
     }
 
     private Map<Address, String> find() {
         PlannedQuorum quorum = strongestQuorum();
         List<Address> answering = context.addresses(Kinds.NODE).stream()
-                .filter(node -> !context.silentHosts().contains(node.host()))
+                .filter(node -> !context.reachability(node.host()).isSilent())
                 .toList();
         for (Address node : answering) {
             if (goesDownAndReturns(node)) {
@@ -126,15 +119,14 @@ final class UnbearableOutages {
         boolean goesDown = effects.has(node.host(), Effect.EngineDown.class)
                 || graph.steps(node).stream().anyMatch(NodeSteps::drainsForOutage);
         return goesDown
-                && context.observed(node) instanceof Observed.Present present
-                && ObservedNode.of(present.values()).joined()
+                && NodeStanding.of(context, node).isMember()
                 && context.spec(node).isPresent();
     }
 
     private Optional<String> whyNoOutage(Address node, PlannedQuorum quorum) {
         if (quorum.needs(node) && !silentManagers(quorum).isEmpty()) {
             return Optional.of(quorumReason(node, quorum));
-        } else if (!isInService(context, node)) {
+        } else if (!NodeStanding.of(context, node).isInService()) {
             return Optional.empty();
         } else if (remainingBatch(context) < 1) {
             return Optional.of(

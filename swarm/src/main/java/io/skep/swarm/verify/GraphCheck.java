@@ -9,11 +9,9 @@ import io.skep.plans.effect.Exemption;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.cluster.SwarmSpec;
-import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +78,7 @@ public final class GraphCheck implements OrderRule {
     private static Optional<String> exceededBatch(List<Span> outages, PlanContext context) {
         List<Span> counted = outages.stream()
                 .filter(outage -> servesBeforeAndAfter(outage.node(), context))
-                .filter(outage -> !context.silentHosts().contains(outage.node().host()))
+                .filter(outage -> !context.reachability(outage.node().host()).isSilent())
                 .toList();
         List<Address> silent = context.awaitedHosts().stream()
                 .map(Address::node)
@@ -105,9 +103,7 @@ public final class GraphCheck implements OrderRule {
     }
 
     private static boolean servesBeforeAndAfter(Address node, PlanContext context) {
-        return context.observed(node) instanceof Observed.Present present
-                && ObservedNode.of(present.values()).joined()
-                && !NodeSpec.of(present.values()).isDrained()
+        return NodeStanding.of(context, node).isInService()
                 && !(context.change(node.host()) instanceof Change.Create)
                 && context.desiredAddresses(Kinds.NODE).contains(node);
     }

@@ -10,7 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +39,7 @@ final class QuorumCheck {
             if (context.observed(node) instanceof Observed.Present present
                     && NodeSpec.of(present.values()).isManager()) {
                 managers.add(node);
-                boolean answers = !context.silentHosts().contains(node.host());
-                if ((answers && ObservedNode.of(present.values()).isWorking()) || isBroughtBack(node)) {
+                if (NodeStanding.of(context, node).canServe() || isBroughtBack(node)) {
                     reachable.add(node);
                 }
             }

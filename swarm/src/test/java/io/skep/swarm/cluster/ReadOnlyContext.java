@@ -7,6 +7,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,6 +45,11 @@ public record ReadOnlyContext(ReadContext delegate, RefreshCache cache) implemen
     @Override
     public Observed observed(Address address) {
         return delegate.observed(address);
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return delegate.reachability(host);
     }
 
     @Override

@@ -13,7 +13,9 @@ import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -184,6 +186,11 @@ public class FakeSwarmContext implements ApplyContext {
     @Override
     public Observed observed(Address address) {
         return observed.getOrDefault(address, new Observed.Absent());
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
     }
 
     @Override

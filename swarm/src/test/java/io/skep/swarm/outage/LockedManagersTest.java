@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.fake.TestStepGraph;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.SwarmOfNodes;
 import io.skep.swarm.node.membership.DemoteNode;
@@ -89,7 +90,7 @@ class LockedManagersTest {
                         new DemoteNode(Fleet.node("a"), DemoteNode.SWARM_STAYS), new RemoveNode(Fleet.node("a"))));
         graph.applyRules(plan, new OutageOrder());
 
-        assertThat(PlannedQuorum.isReachable(plan, Fleet.node("a"))).isFalse();
+        assertThat(NodeStanding.of(plan, Fleet.node("a")).canServe()).isFalse();
         assertThat(graph.isOrdered("node.b:UnlockNode", "node.a:DemoteNode")).isTrue();
     }
 

@@ -85,6 +85,7 @@ class RulesTest {
         FakePlanContext plan = planKeepingSwarm()
                 .withObserved(A, present)
                 .withObserved(A.as("host"), present)
+                .withObserved(A.engine(), present)
                 .withObserved(B, present)
                 .withObserved(B.as("host"), new Observed.Unreachable("b does not answer"));
         TestStepGraph graph =

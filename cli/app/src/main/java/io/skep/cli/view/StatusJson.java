@@ -38,7 +38,7 @@ public final class StatusJson {
         State state = cluster.state();
         List<JsonWriter.Fields> resources = state.resources().keySet().stream()
                 .filter(address -> !Kinds.isPassive(address.kind()))
-                .map(address -> resourceJson(address, cluster.observed(address)))
+                .map(address -> resourceJson(address, cluster))
                 .toList();
         JsonWriter.Fields document = JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
@@ -65,13 +65,16 @@ public final class StatusJson {
         return problems.addTo(document);
     }
 
-    private static JsonWriter.Fields resourceJson(Address address, Observed observed) {
+    private static JsonWriter.Fields resourceJson(Address address, ClusterReading cluster) {
+        Observed observed = cluster.observed(address);
+        boolean isStopped =
+                address.is(Kinds.HOST) && cluster.reachability(address).isStopped();
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
         switch (observed) {
             case Observed.Present(var _, Entries outputs) -> {
                 Optional<String> certificateStatus = CertificateHealth.status(address, observed);
                 Optional<String> certificateExpiry = CertificateHealth.expiry(outputs);
-                fields.with("state", observed.isStopped() ? "stopped" : "there")
+                fields.with("state", isStopped ? "stopped" : "there")
                         .withIf(certificateStatus.isPresent(), "certificate", certificateStatus.orElse(""))
                         .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));
             }

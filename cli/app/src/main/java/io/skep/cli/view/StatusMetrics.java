@@ -121,7 +121,8 @@ public final class StatusMetrics {
         text.flag(
                 "skep_host_up",
                 "Whether the host exists, is running and responds.",
-                cluster.observed(host) instanceof Observed.Present present && !present.isStopped(),
+                cluster.observed(host) instanceof Observed.Present
+                        && !cluster.reachability(host).isStopped(),
                 labels);
         if (cluster.state().resource(host.engine()).isPresent()) {
             text.flag(

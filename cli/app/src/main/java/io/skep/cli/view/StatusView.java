@@ -10,6 +10,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.provision.engine.daemon.EngineOutputs;
@@ -86,7 +87,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                 .orElse("");
         if (cluster.state().resource(engine).isEmpty()
                 || cluster.isEngineUp(host)
-                || cluster.observed(host).isStopped()) {
+                || cluster.reachability(host).isStopped()) {
             return version;
         }
         return (version + " "
@@ -96,7 +97,8 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
 
     private String describeState(Address address) {
         return switch (cluster.observed(address)) {
-            case Observed.Present present -> present.isStopped() ? "stopped" : "running";
+            case Observed.Present _ ->
+                address.is(Kinds.HOST) && cluster.reachability(address).isStopped() ? "stopped" : "running";
             case Observed.Absent _ ->
                 cluster.state()
                                 .resource(address)

@@ -30,6 +30,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
@@ -310,7 +311,7 @@ public record LoadedTopology(
         State emptyState = State.empty(/* lineage= */ "", topology.get().name());
         List<Diagnostic> all = new ArrayList<>(problems);
         new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
-                .plan(withoutImports(topology.get()), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
+                .plan(withoutImports(topology.get()), emptyState, Observations.NONE, PlanOptions.DEFAULT)
                 .diagnostics()
                 .forEach(problem -> all.add(
                         DiagnosticKind.PROVISIONER.matches(problem)

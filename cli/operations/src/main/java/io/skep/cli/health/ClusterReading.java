@@ -14,6 +14,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.SourceFile;
 import io.skep.provision.engine.rules.RunningEngines;
@@ -130,7 +131,11 @@ public record ClusterReading(
 
     /** Returns whether a host's engine runs and responds. */
     public boolean isEngineUp(Address host) {
-        return HostProbe.isEngineRunning(refresh.context(), host);
+        return reachability(host).engineAnswers();
+    }
+
+    public Reachability reachability(Address host) {
+        return refresh.context().reachability(host);
     }
 
     /** Returns the legacy swarm containers of all hosts. */

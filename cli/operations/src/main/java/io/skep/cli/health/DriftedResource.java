@@ -25,7 +25,7 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
                         new DriftedResource(change.address(), !(change instanceof Change.Update), attributes(change)))
                 .filter(drift -> drift.gone || !drift.attributes.isEmpty())
                 .filter(drift -> drift.host()
-                        .filter(host -> refresh.context().observed(host).isStopped())
+                        .filter(host -> refresh.context().reachability(host).isStopped())
                         .isEmpty())
                 .toList();
     }

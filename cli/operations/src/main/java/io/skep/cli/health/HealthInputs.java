@@ -5,6 +5,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.cluster.SwarmSpec;
@@ -60,6 +61,11 @@ public record HealthInputs(
     /** Returns what was observed of a resource, unless it was being created or destroyed. */
     Optional<Observed> observed(Address address) {
         return cluster.filter(reading -> isCreated(reading.state(), address)).map(reading -> reading.observed(address));
+    }
+
+    /** Returns the condition of a host, unless it was being created or destroyed. */
+    Optional<Reachability> reachability(Address host) {
+        return cluster.filter(reading -> isCreated(reading.state(), host)).map(reading -> reading.reachability(host));
     }
 
     /** Returns the declared volumes. There are none until the hosts have been read. */

@@ -3,6 +3,7 @@ package io.skep.cli.health;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.problem.Problem;
@@ -63,27 +64,34 @@ public record HostHealth(
         if (pending && inputs.isChanging()) {
             return new Verdict(HostCondition.CHANGING);
         }
-        return inputs.observed(host)
-                .flatMap(HostHealth::hostFault)
-                .or(() -> inputs.observed(host.engine()).flatMap(HostHealth::engineFault))
+        return inputs.probe(host)
+                .flatMap(HostProbe::unreachable)
+                .map(reason -> new Verdict(HostCondition.UNREACHABLE, reason))
+                .or(() -> inputs.reachability(host).flatMap(found -> fault(inputs, host, found)))
                 .or(() -> nodeFault(inputs, host, node))
                 .orElseGet(() -> pending ? new Verdict(HostCondition.UNFINISHED) : working(inputs, host, node));
     }
 
-    private static Optional<Verdict> hostFault(Observed host) {
-        return switch (host) {
-            case Observed.Absent _ -> Optional.of(new Verdict(HostCondition.MISSING));
-            case Observed.Foreign foreign -> Optional.of(new Verdict(HostCondition.FOREIGN, foreign.reason()));
-            case Observed.Unreachable silent -> Optional.of(new Verdict(HostCondition.UNREACHABLE, silent.reason()));
-            case Observed.Present _ ->
-                Optional.of(new Verdict(HostCondition.STOPPED)).filter(_ -> host.isStopped());
+    /** Returns what is wrong with a host's machine or engine. An engine that the state lacks, or is still creating, has no fault. */
+    private static Optional<Verdict> fault(HealthInputs inputs, Address host, Reachability found) {
+        Optional<Observed> engine = inputs.observed(host.engine());
+        return switch (found) {
+            case Reachability.Answering _ -> Optional.empty();
+            case Reachability.WithoutEngine _, Reachability.EngineDown _ ->
+                engine.map(_ -> new Verdict(HostCondition.ENGINE_STOPPED));
+            case Reachability.Unreadable(String reason) ->
+                engine.map(_ -> new Verdict(HostCondition.ENGINE_UNREADABLE, reason));
+            case Reachability.Silent silence -> Optional.of(new Verdict(HostCondition.UNREACHABLE, silence.reason()));
+            case Reachability.Stopped _ -> Optional.of(new Verdict(HostCondition.STOPPED));
+            case Reachability.Absent _ -> Optional.of(new Verdict(HostCondition.MISSING));
+            case Reachability.Unknown(String reason) ->
+                Optional.of(new Verdict(
+                        inputs.observed(host).orElseThrow() instanceof Observed.Foreign
+                                ? HostCondition.FOREIGN
+                                : HostCondition.UNREACHABLE,
+                        reason));
+            case Reachability.Lost(Reachability before) -> fault(inputs, host, before);
         };
-    }
-
-    private static Optional<Verdict> engineFault(Observed engine) {
-        return engine instanceof Observed.Unreachable unreadable
-                ? Optional.of(new Verdict(HostCondition.ENGINE_UNREADABLE, unreadable.reason()))
-                : Optional.of(new Verdict(HostCondition.ENGINE_STOPPED)).filter(_ -> isNot(engine, "running"));
     }
 
     /**

@@ -8,14 +8,12 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.HostDisks;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +39,7 @@ public record HostProbe(
     static HostProbe read(State state, ReadContext context, Address host) throws InterruptedException {
         HostDisks.Query query = diskQuery(state);
         // Do not query an engine that is stopped, because the query would start it.
-        if (!isEngineRunning(context, host)) {
+        if (!context.reachability(host).engineAnswers()) {
             return withoutEngine(state, context, host, query);
         }
         try (var legacy = FanOut.start(() -> LegacyStatus.read(context, host))) {
@@ -75,9 +73,7 @@ public record HostProbe(
             throws InterruptedException {
         Optional<String> unreachable = Optional.empty();
         HostDisks disks = HostDisks.UNREAD;
-        if (context.observed(host) instanceof Observed.Present present
-                && !present.isStopped()
-                && HealthInputs.isCreated(state, host)) {
+        if (context.reachability(host).machineRuns() && HealthInputs.isCreated(state, host)) {
             try {
                 disks = query.parse(context.connectReadOnly(host).query(query.command()));
             } catch (RemoteException | UserError e) {
@@ -94,10 +90,5 @@ public record HostProbe(
                 .flatMap(stored -> LocalVolumeSpec.ifLocal(stored.spec()).stream())
                 .map(LocalVolumeSpec::name)
                 .toList());
-    }
-
-    static boolean isEngineRunning(ReadContext context, Address host) {
-        return context.observed(host.engine()) instanceof Observed.Present engine
-                && NodeEngine.of(engine.values()).running();
     }
 }

@@ -60,7 +60,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
 
     private boolean isLockedOut(HostHealth host) {
         return inputs.cluster()
-                .filter(cluster -> cluster.refresh().context().isLockedOut(host.address()))
+                .filter(cluster -> cluster.reachability(host.address()).isLockedOut())
                 .isPresent();
     }
 
@@ -70,7 +70,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
      */
     private List<NextStep> replaceOnlyManager(HostHealth host) {
         boolean isSilent = inputs.cluster()
-                .filter(cluster -> cluster.refresh().context().isSilent(host.address()))
+                .filter(cluster -> cluster.reachability(host.address()).isSilent())
                 .isPresent();
         if (!isSilent || !hosts.stream().filter(this::isManager).toList().equals(List.of(host))) {
             return List.of();

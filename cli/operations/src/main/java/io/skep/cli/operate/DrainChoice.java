@@ -65,7 +65,7 @@ public record DrainChoice(AppliedCluster cluster, Topology topology) {
 
     /** An activation waits until the node is ready. */
     private void requireRunning(Address host) {
-        if (cluster.view().observed(host).isStopped()) {
+        if (cluster.view().reachability(host).isStopped()) {
             throw new PreflightFailure(
                     host.label() + " is stopped, so it cannot accept tasks. Nothing was changed.",
                     NextStep.skep("start", host.toString()));

@@ -3,7 +3,6 @@ package io.skep.cli.operate;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.host.AwaitSsh;
 import io.skep.drivers.host.PowerHost;
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.config.Topology;
@@ -19,9 +18,8 @@ import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.RebootHost;
 import io.skep.swarm.cluster.SwarmSpec;
@@ -94,11 +92,9 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
 
     /** A silent manager may still be unlocked, and a reboot would lock it. */
     private boolean mayBeCured(Address host) {
-        ReadContext view = cluster.view();
-        boolean hasDeadEngine = view.observed(host.engine()) instanceof Observed.Present engine
-                && !Values.boolOf(engine.values(), EngineSpec.RUNNING).orElse(true);
-        return hasDeadEngine
-                || (view.isSilent(host) && !appliedSwarm().autolock().known().orElse(false));
+        Reachability found = cluster.view().reachability(host);
+        return found instanceof Reachability.EngineDown
+                || (found.isSilent() && !appliedSwarm().autolock().known().orElse(false));
     }
 
     private List<Step> hostSteps(Address host) {
@@ -167,7 +163,7 @@ public record RestartChoice(AppliedCluster cluster, Topology topology, boolean f
         if (PowerHost.canCycle(host, spec)) {
             PowerHost powerOn = PowerHost.of(host, spec, Power.ON);
             return List.of(PowerHost.OffForRestart.of(host, spec), powerOn, new AwaitSsh(host, powerOn.name()));
-        } else if (cluster.view().isSilent(host)) {
+        } else if (cluster.view().reachability(host).isSilent()) {
             throw new PreflightFailure(
                     host.label() + " does not answer, and skep can reboot it only over SSH. Nothing was changed.",
                     NextStep.manual("Restart it with the tools that manage the machine."));

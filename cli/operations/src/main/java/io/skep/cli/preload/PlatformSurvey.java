@@ -108,7 +108,8 @@ final class PlatformSurvey {
             if (member.isPresent()) {
                 nodes.add(new Node(
                         address, member.get().platform().path("Architecture").asString(""), member));
-            } else if (context.observed(address) instanceof Observed.Absent && answers(context, address.host())) {
+            } else if (context.observed(address) instanceof Observed.Absent
+                    && context.reachability(address.host()).isReadable()) {
                 joining.add(address);
             }
         }
@@ -116,13 +117,6 @@ final class PlatformSurvey {
                 joining, scope.parallelism(), node -> new Node(node, machineOf(context, node), Optional.empty())));
         nodes.removeIf(node -> !node.platform().isKnown());
         return nodes;
-    }
-
-    private static boolean answers(ReadContext context, Address host) {
-        return context.observed(host) instanceof Observed.Present present
-                && !present.isStopped()
-                && !context.isSilent(host)
-                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
     }
 
     private static String machineOf(ReadContext context, Address node) throws InterruptedException {

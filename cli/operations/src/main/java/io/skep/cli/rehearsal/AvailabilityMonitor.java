@@ -19,6 +19,7 @@ import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
@@ -296,7 +297,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
                             state.resources().forEach((address, stored) -> loaded.merge(address, stored.outputs())));
             outputs = loaded;
         }
-        return new RefreshView(copy, ownership, outputs, Map.of());
+        return new RefreshView(copy, ownership, outputs, Observations.NONE);
     }
 
     synchronized List<RehearsalReport.ReplicaCounts> services() {

@@ -31,6 +31,7 @@ import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImagePlacement;
@@ -135,7 +136,7 @@ public final class Rehearsal {
             change.state().resources().forEach((address, stored) -> outputs.merge(address, stored.outputs()));
             ImageSupply images = new ImageSupply(
                     new RefreshView(
-                            real, change.state().ownership(change.topology().name()), outputs, Map.of()),
+                            real, change.state().ownership(change.topology().name()), outputs, Observations.NONE),
                     copy.directory(),
                     differences);
             supplied = stop.runInterruptibly(() -> {

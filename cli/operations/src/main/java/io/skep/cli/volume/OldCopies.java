@@ -10,7 +10,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.provision.timer.BackupType;
 import io.skep.swarm.data.EraseOldCopy;
@@ -19,7 +18,7 @@ import io.skep.swarm.data.RestoreOldCopy;
 import io.skep.swarm.data.StrandedCopies.OnHost;
 import io.skep.swarm.data.StrandedCopy;
 import io.skep.swarm.manager.HostLookup;
-import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.manager.NodeStanding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -133,7 +132,7 @@ public record OldCopies(List<OldCopy> copies, List<StrandedCopy> stranded, List<
 
     private static Proposal restoreInPlace(ReadContext context, Topology topology, VolumeHealth volume, OldCopy copy) {
         Address host = RestoreHost.of(context, topology, volume);
-        if (copy.isStranded() && !isWorkingNode(context, copy.host())) {
+        if (copy.isStranded() && !NodeStanding.of(context, copy.host().node()).serves()) {
             throw new UserError(
                     copy.name() + " cannot be brought back yet, because "
                             + copy.host().label() + " is not in the swarm.",
@@ -145,11 +144,6 @@ public record OldCopies(List<OldCopy> copies, List<StrandedCopy> stranded, List<
         return new Proposal(
                 new RestoreOldCopy(volume.address(), host, volume.name(), copy.host(), copy.name(), true),
                 describe(context, copy) + " will replace the data of volume " + volume.name() + "." + move);
-    }
-
-    private static boolean isWorkingNode(ReadContext context, Address host) {
-        return context.observed(host.node()) instanceof Observed.Present node
-                && ObservedNode.of(node.values()).isWorking();
     }
 
     /** Plans to erase a copy. */

@@ -2,9 +2,9 @@ package io.skep.cli.simulation;
 
 import io.skep.cli.readback.ClusterReadBack;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.apply.ReadBack;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.retry.RetryPolicy;
 import java.util.function.Consumer;
 
 /**
@@ -20,10 +20,10 @@ record UndisturbedReadBack(Consumer<Boolean> setIntercepting) implements ReadBac
         return reach -> undisturbed(() -> baseline.compare(reach));
     }
 
-    private <T> T undisturbed(FanOut.Query<T> read) throws InterruptedException {
+    private <T> T undisturbed(RetryPolicy.Probe<T, RuntimeException> read) throws InterruptedException {
         setIntercepting.accept(false);
         try {
-            return read.get();
+            return read.run();
         } finally {
             setIntercepting.accept(true);
         }

@@ -151,7 +151,7 @@ public final class ApplyOperation {
             }
             State state = withUpdates(stored, plan.metadata().stateUpdates());
             RefreshView view = new RefreshView(
-                    readBackContext, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+                    readBackContext, state.ownership(plan.topology()), refresh.outputs(), refresh.observations());
             try (BoundedReadBack boundedReadBack = new BoundedReadBack(readBack, plan, view, stopSignal)) {
                 // The read-back's baseline, its view of the hosts before the steps, is read
                 // concurrently with the preflight checks. A run with a parallelism of 1 must be
@@ -208,7 +208,8 @@ public final class ApplyOperation {
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoredParts.fromStored(plan.metadata().forecasts()))
                 .refresh(state, desired, plan.topology());
-        staleCheck.checkObservations(state, maskedAsPlanned(refresh.observed(), stored, plan));
+        staleCheck.checkObservations(
+                state, refresh.observations().withResources(maskedAsPlanned(refresh.observed(), stored, plan)));
         staleCheck.checkLosses(
                 context.rules(), new Refresher(context).readContext(state, refresh), context.parallelism());
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
@@ -257,7 +258,7 @@ public final class ApplyOperation {
 
     private void checkPreflight(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
         RefreshView view =
-                new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+                new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observations());
         preflight.check(plan, new DefaultPreflightContext(view, context.redactor()));
         plan.desired().values().forEach(resource -> context.redactor().registerSecretsIn(resource.spec()));
     }
@@ -379,7 +380,7 @@ public final class ApplyOperation {
                     context,
                     state.ownership(plan.topology()),
                     refresh.outputs(),
-                    refresh.observed(),
+                    refresh.observations(),
                     new RefreshCache(),
                     deleted::contains,
                     resourcesAfterPlan());

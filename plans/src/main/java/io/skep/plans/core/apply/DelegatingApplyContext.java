@@ -6,6 +6,7 @@ import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -67,6 +68,11 @@ interface DelegatingApplyContext extends ApplyContext {
     @Override
     default Observed observed(Address address) {
         return view().observed(address);
+    }
+
+    @Override
+    default Reachability reachability(Address host) {
+        return view().reachability(host);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -75,7 +76,7 @@ public final class RecoverOperation {
         Ownership ownership = new Ownership(
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
         List<OwnedResource> listed = listOwned(
-                new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()),
+                new RefreshView(context, ownership, new ResourceOutputs(), Observations.NONE),
                 /* reportFailures= */ false);
         // Determine the lineage, and the state to start from.
         SortedSet<String> lineages = new TreeSet<>();
@@ -97,8 +98,8 @@ public final class RecoverOperation {
         // Adopt what was listed, then what a refresh finds, then what a second listing adds.
         State withListed = adoptListed(listed, initial);
         RefreshSnapshot refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
-        RefreshView view =
-                new RefreshView(context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observed());
+        RefreshView view = new RefreshView(
+                context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observations());
         State withDesired = adoptObserved(refresh, topology, withListed, view);
         State recovered = adoptListed(listOwned(view, /* reportFailures= */ true), withDesired);
         initial.resources().keySet().forEach(address -> reportIfMissing(address, observedState(refresh, address)));

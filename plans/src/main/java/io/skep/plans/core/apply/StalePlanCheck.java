@@ -24,8 +24,8 @@ import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -35,10 +35,8 @@ import io.skep.plans.text.value.Value.Masked;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -82,7 +80,7 @@ final class StalePlanCheck {
      * it. The steps that create the resource handle this. Such a resource makes the plan stale only
      * if an object that this state does not own has taken its name.
      */
-    void checkObservations(State state, SortedMap<Address, Observed> observed) {
+    void checkObservations(State state, Observations observed) {
         checkStillSilent(observed);
         Set<Address> unaffected = plan.metadata().refreshSkipped() ? unchangedOnSilentHosts(state, observed) : Set.of();
         Set<Address> created = plan.changes().stream()
@@ -93,7 +91,7 @@ final class StalePlanCheck {
         List<String> unread = new ArrayList<>();
         plan.fingerprints().forEach((address, fingerprint) -> {
             if (unaffected.contains(address)
-                    || (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign))) {
+                    || (created.contains(address) && !(observed.of(address) instanceof Observed.Foreign))) {
                 return;
             }
             // A plan created with -refresh=false assumed the stored state, so compare with that
@@ -103,7 +101,7 @@ final class StalePlanCheck {
             boolean unchanged = assumed == null
                     ? matchesFingerprint(address, fingerprint, maskedObservation(address, state, observed))
                     : matchesStored(assumed, maskedObservation(address, state, observed));
-            if (!unchanged && observed.get(address) instanceof Observed.Unreachable unreachable) {
+            if (!unchanged && observed.of(address) instanceof Observed.Unreachable unreachable) {
                 unread.add(address + " cannot be read: " + unreachable.reason());
             } else if (!unchanged) {
                 changed.add(address.toString());
@@ -123,12 +121,9 @@ final class StalePlanCheck {
     }
 
     /** A plan that works around a host is out of date once the host is back, and may give up data that it has. */
-    private void checkStillSilent(SortedMap<Address, Observed> observed) {
+    private void checkStillSilent(Observations observed) {
         for (Address host : plan.omissions().silentHosts()) {
-            Observed found = observed.getOrDefault(host, new Observed.Absent());
-            if (found instanceof Observed.Present
-                    && !found.isStopped()
-                    && Silence.reason(found).isEmpty()) {
+            if (observed.reachability(host).machineAnswers()) {
                 throw new StalePlanException(
                         "The plan is stale: " + host + " did not answer when it was created, and answers now."
                                 + " Nothing was applied.",
@@ -141,12 +136,8 @@ final class StalePlanCheck {
      * Returns the resources that a plan without a refresh may go on trusting, because their hosts are silent and the plan
      * does not need them. Throws if it does: only a plan with a refresh can defer a change.
      */
-    private Set<Address> unchangedOnSilentHosts(State state, SortedMap<Address, Observed> observed) {
-        List<Address> silent = observed.entrySet().stream()
-                .filter(found -> found.getKey().is(Kinds.HOST)
-                        && Silence.reason(found.getValue()).isPresent())
-                .map(Map.Entry::getKey)
-                .toList();
+    private Set<Address> unchangedOnSilentHosts(State state, Observations observed) {
+        List<Address> silent = List.copyOf(observed.silences().keySet());
         if (silent.isEmpty()) {
             return Set.of();
         }
@@ -172,7 +163,7 @@ final class StalePlanCheck {
                             + Wording.list(silent, MAX_LISTED) + ", which skep cannot reach. Nothing was applied.",
                     NextStep.skep("plan"));
         }
-        onSilentHosts.removeIf(address -> !(observed.get(address) instanceof Observed.Unreachable));
+        onSilentHosts.removeIf(address -> !(observed.of(address) instanceof Observed.Unreachable));
         return onSilentHosts;
     }
 
@@ -281,14 +272,14 @@ final class StalePlanCheck {
         };
     }
 
-    private Observed maskedObservation(Address address, State state, SortedMap<Address, Observed> observed) {
+    private Observed maskedObservation(Address address, State state, Observations observed) {
         Entries desired = Optional.ofNullable(plan.desired().get(address))
                 .map(Resource::spec)
                 .orElse(Entries.NONE);
         Entries stored = Optional.ofNullable(state.resources().get(address))
                 .map(ResourceState::spec)
                 .orElse(Entries.NONE);
-        Observed found = Silence.without(address, observed.getOrDefault(address, new Observed.Absent()));
+        Observed found = observed.of(address);
         return found instanceof Observed.Present(Entries values, Entries outputs)
                 ? new Observed.Present(SecretMasking.mask(values, desired, stored), outputs)
                 : found;

@@ -136,7 +136,7 @@ public final class CommandOperation {
         PlanInputs inputs = new PlanInputs(
                 existing,
                 cluster.state(),
-                cluster.snapshot().observed(),
+                cluster.snapshot().observations(),
                 context.types(),
                 new Differ(new SecretDigest(cluster.state().lineage())),
                 context.resolver(),

@@ -10,7 +10,6 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
@@ -88,7 +87,7 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
                 .findFirst()
                 .map(host -> Deferral.of(
                         change,
-                        Silence.isLockOut(inputs.observed(host))
+                        inputs.reachability(host).isLockedOut()
                                 ? "it needs " + host.label() + ", which keeps SSH connections out"
                                 : type.describeNeed(change, host)));
     }

@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public record RevivedHosts(PlanInputs inputs, Map<Address, Change> changes) {
 
     /** Returns the values that the state has for a resource on such a host, or empty for any other resource. */
     public Optional<Observed.Present> recorded(Address address) {
-        if (!(inputs.observed().get(address) instanceof Observed.Unreachable)) {
+        if (!(inputs.observations().of(address) instanceof Observed.Unreachable)) {
             return Optional.empty();
         }
         return inputs.stored(address)
@@ -49,17 +48,17 @@ public record RevivedHosts(PlanInputs inputs, Map<Address, Change> changes) {
 
     private boolean startsMachine(Address host) {
         return changes.get(host) instanceof Change.Update
-                && inputs.observed(host).isStopped();
+                && inputs.reachability(host).isStopped();
     }
 
     /** The engine of a silent host stays as it is, because its change is deferred. */
     private boolean startsEngine(Address host) {
         return changes.get(host.engine()) instanceof Change.Update
-                && Silence.reason(inputs.observed(host)).isEmpty();
+                && !inputs.reachability(host).isSilent();
     }
 
     /** Without a quorum, the plan does not know the nodes. It could neither drain them, nor have them take turns. */
     private boolean canBeDrained(Address host) {
-        return !(inputs.observed().get(host.node()) instanceof Observed.Unreachable);
+        return !(inputs.observations().of(host.node()) instanceof Observed.Unreachable);
     }
 }

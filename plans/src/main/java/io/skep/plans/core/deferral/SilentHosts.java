@@ -12,17 +12,12 @@ import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.PlanWarnings;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,37 +26,29 @@ public final class SilentHosts {
     private static final Address SWARM = Address.of(Kinds.SWARM, "cluster");
 
     private final PlanInputs inputs;
-    private final Map<Address, String> reasons = new TreeMap<>();
+    private final List<Address> hosts;
 
     public SilentHosts(PlanInputs inputs) {
         this.inputs = inputs;
-        inputs.state()
-                .resources()
-                .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
-                .keySet()
-                .forEach(host -> whySilent(host).ifPresent(reason -> reasons.put(host, reason)));
-    }
-
-    private Optional<String> whySilent(Address host) {
-        return isPoweredOff(host)
-                ? Optional.of("its machine is stopped")
-                : Silence.reason(inputs.observed().getOrDefault(host, new Observed.Absent()));
-    }
-
-    /** An apply starts a machine that is stopped, unless the user has given it up. */
-    private boolean isPoweredOff(Address host) {
-        return inputs.options().lostHosts().contains(host)
-                && inputs.observed(host).isStopped();
+        this.hosts =
+                inputs
+                        .state()
+                        .resources()
+                        .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
+                        .keySet()
+                        .stream()
+                        .filter(host -> inputs.reachability(host).isSilent())
+                        .toList();
     }
 
     /** Returns all silent hosts. */
-    public SortedSet<Address> all() {
-        return Collections.unmodifiableSortedSet(new TreeSet<>(reasons.keySet()));
+    public List<Address> all() {
+        return hosts;
     }
 
     /** Returns the silent hosts whose machines the given changes neither create, replace nor remove. */
     public List<Address> remaining(Function<Address, Change> changes) {
-        return reasons.keySet().stream()
+        return hosts.stream()
                 .filter(host ->
                         changes.apply(host) instanceof Change.NoOp || changes.apply(host) instanceof Change.Update)
                 .toList();
@@ -69,9 +56,9 @@ public final class SilentHosts {
 
     /** Returns whether the plan works around silent hosts. It cannot if the managers have no quorum. */
     public boolean canBeWorkedAround() {
-        return !reasons.isEmpty()
+        return !hosts.isEmpty()
                 && inputs.options().usesTopology()
-                && !(inputs.observed().get(SWARM) instanceof Observed.Unreachable);
+                && !(inputs.observations().of(SWARM) instanceof Observed.Unreachable);
     }
 
     /**
@@ -82,13 +69,18 @@ public final class SilentHosts {
      */
     public Optional<Observed.Present> recorded(Address address, Entries spec) {
         if (!(canBeWorkedAround() || isVolumeOnLostHost(address))
-                || !(isOnSilentHost(address, spec) || isPoweredOff(address))) {
+                || !(isOnSilentHost(address, spec) || isStoppedAndLost(address))) {
             return Optional.empty();
         }
         return inputs.stored(address)
                 .map(stored -> new Observed.Present(
                         inputs.maskedStoredSpec(address).with(ResourceState.DECLARED_BY, Value.NOTHING),
                         stored.outputs()));
+    }
+
+    /** No apply starts such a machine, so the plan must not find that it differs from the state. */
+    private boolean isStoppedAndLost(Address address) {
+        return hosts.contains(address) && inputs.reachability(address).isStopped();
     }
 
     /** Such a volume is restored even if its host was the only manager, whose successor starts a new swarm. */
@@ -99,28 +91,31 @@ public final class SilentHosts {
     }
 
     private boolean isOnSilentHost(Address address, Entries spec) {
-        if (address.is(Kinds.HOST) || !(inputs.observed().get(address) instanceof Observed.Unreachable)) {
+        if (address.is(Kinds.HOST) || !(inputs.observations().of(address) instanceof Observed.Unreachable)) {
             return false;
         }
         ResourceType type = inputs.types().of(address);
         return Stream.concat(inputs.stored(address).map(ResourceState::spec).stream(), Stream.of(spec))
                 .flatMap(either -> OnHosts.hostsOf(type, address, either).stream())
-                .anyMatch(host -> reasons.containsKey(host));
+                .anyMatch(hosts::contains);
     }
 
     /** Returns the hazard of a silent host that stays in the topology. */
     public Diagnostic hazard(Address host) {
+        String reason = inputs.observations().reachability(host) instanceof Reachability.Silent silence
+                ? silence.reason()
+                : "its machine is stopped";
         String hint = "When " + host.label() + " answers again, run `skep apply`.";
-        if (Silence.isLockOut(inputs.observed(host))) {
+        if (inputs.reachability(host).isLockedOut()) {
             hint = LockedOutException.ADVICE + " " + hint;
-        } else if (!inputs.options().lostHosts().contains(host)) {
+        } else if (!inputs.reachability(host).isLost()) {
             hint += " If it is lost for good, `skep status` shows how to go on with "
                     + Command.quote(PlanOptions.lostOption(host)) + ".";
         }
         return PlanWarnings.HOST_SILENT
                 .about(
                         host,
-                        host + " does not answer (" + reasons.get(host) + "). This plan assumes that it is as the state"
+                        host + " does not answer (" + reason + "). This plan assumes that it is as the state"
                                 + " has it, and defers the changes that need it.")
                 .withHint(hint);
     }

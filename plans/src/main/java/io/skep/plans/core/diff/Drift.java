@@ -12,7 +12,6 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -121,8 +120,7 @@ public final class Drift {
     /** A resource that moves off a silent host is looked for on its new one. That says nothing about the old one. */
     private static boolean wasOnSilentHost(PlanInputs inputs, ResourceState stored) {
         return OnHosts.hostsOf(inputs.types().of(stored.address()), stored.address(), stored.spec()).stream()
-                .map(host -> inputs.observed().getOrDefault(host, new Observed.Absent()))
-                .anyMatch(host -> Silence.reason(host).isPresent());
+                .anyMatch(inputs.observations().silences()::containsKey);
     }
 
     /** The attributes of a provider's object are its outputs. */

@@ -4,8 +4,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,18 +33,10 @@ public final class LostHosts {
                             "Incompatible refresh options",
                             names + ", but only a refresh can tell that the host does not answer.")
                     .with(NextStep.manual("Leave out -refresh=false.")));
-        } else if (answers(inputs, host)) {
+        } else if (inputs.reachability(host).machineAnswers()) {
             return Optional.of(Diagnostic.error("Host is not lost", names + ", but that host answers.")
                     .with(NextStep.manual("Leave out -lost. A volume then moves with all of its data.")));
         }
         return Optional.empty();
-    }
-
-    /** A machine that is deleted or stopped does not answer either. */
-    private static boolean answers(PlanInputs inputs, Address host) {
-        Observed observed = inputs.observed().getOrDefault(host, new Observed.Absent());
-        return observed instanceof Observed.Present
-                && !observed.isStopped()
-                && Silence.reason(observed).isEmpty();
     }
 }

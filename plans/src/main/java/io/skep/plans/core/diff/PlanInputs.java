@@ -10,8 +10,9 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.TreeSet;
 public record PlanInputs(
         SortedMap<Address, Resource> desired,
         State state,
-        Map<Address, Observed> observed,
+        Observations observations,
         ResourceTypes types,
         Differ differ,
         ValueResolver resolver,
@@ -72,7 +73,7 @@ public record PlanInputs(
 
     /** Returns the observed state of a resource, with secrets masked. */
     public Observed observed(Address address) {
-        Observed found = observed.getOrDefault(address, new Observed.Absent());
+        Observed found = observations.of(address);
         return found instanceof Observed.Present
                 ? mask(found, address, desired(address).map(Resource::spec).orElse(Entries.NONE))
                 : found;
@@ -83,18 +84,24 @@ public record PlanInputs(
      * desired spec.
      */
     public Observed observed(Address address, Entries spec) {
-        return mask(observed.getOrDefault(address, new Observed.Absent()), address, spec);
+        return mask(observations.of(address), address, spec);
+    }
+
+    /** Returns the condition of a host. {@link LostHosts} refuses to give up a host that answers. */
+    public Reachability reachability(Address host) {
+        Reachability found = observations.reachability(host);
+        return options.lostHosts().contains(host) && !found.machineAnswers() ? new Reachability.Lost(found) : found;
     }
 
     /** Returns a copy in which the given, more fully resolved specs replace the desired ones. */
     public PlanInputs withDesiredSpecs(Map<Address, Entries> specs) {
         TreeMap<Address, Resource> resolved = new TreeMap<>(desired);
         resolved.replaceAll((address, resource) -> resource.withSpec(specs.getOrDefault(address, resource.spec())));
-        return new PlanInputs(resolved, state, observed, types, differ, resolver, options, directives);
+        return new PlanInputs(resolved, state, observations, types, differ, resolver, options, directives);
     }
 
     private Observed mask(Observed found, Address address, Entries spec) {
-        return Silence.without(address, found) instanceof Observed.Present(Entries values, Entries outputs)
+        return found instanceof Observed.Present(Entries values, Entries outputs)
                 ? new Observed.Present(SecretMasking.mask(values, spec, storedSpec(address)), outputs)
                 : found;
     }
@@ -102,7 +109,7 @@ public record PlanInputs(
     /** Returns the latest outputs of an existing resource. */
     public Entries outputs(Address address) {
         Entries stored = stored(address).map(ResourceState::outputs).orElse(Entries.NONE);
-        return observed.get(address) instanceof Observed.Present(var _, Entries outputs)
+        return observations.of(address) instanceof Observed.Present(var _, Entries outputs)
                 ? stored.overlaidWith(outputs)
                 : stored;
     }
@@ -111,7 +118,7 @@ public record PlanInputs(
     public Entries plannedOutputs(Change change) {
         Address address = change.address();
         Diffing type = Diffing.of(types.of(address));
-        Observed found = observed.getOrDefault(address, new Observed.Absent());
+        Observed found = observations.of(address);
         return type.retainedOutputs(change, found, storedSpec(address), outputs(address))
                 .overlaidWith(type.plannedOutputs(change, found, state.lineage()));
     }

@@ -12,7 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.Set;
@@ -88,9 +88,8 @@ public record Removals(PlanInputs inputs) {
                 && inputs.stored(host)
                         .filter(stored -> HostOutputs.of(stored.spec()).isGeneric())
                         .isPresent()
-                && Silence.reason(inputs.observed().getOrDefault(host, new Observed.Absent()))
-                        .isPresent()
-                && !Silence.isLockOut(inputs.observed(host));
+                && inputs.observations().reachability(host) instanceof Reachability.Silent silence
+                && !silence.lockedOut();
     }
 
     /**

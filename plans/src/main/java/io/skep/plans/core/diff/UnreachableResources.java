@@ -5,10 +5,10 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.warning.PlanWarnings;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,11 @@ public final class UnreachableResources {
             NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
 
     private final Map<Observed.Unreachable, Diagnostic> errorsByCause = new HashMap<>();
-    private final Collection<Observed> observed;
+    private final Observations observations;
 
     /** Creates the reporter of a plan with these observations. */
-    public UnreachableResources(Collection<Observed> observed) {
-        this.observed = observed;
+    public UnreachableResources(Observations observations) {
+        this.observations = observations;
     }
     /**
      * Returns the error for a resource. Resources with the same cause, such as all those of a swarm that has no manager,
@@ -45,7 +45,7 @@ public final class UnreachableResources {
     }
 
     private Diagnostic first(Resource resource, Observed.Unreachable cause) {
-        NextStep fix = observed.stream().anyMatch(Silence::isLockOut)
+        NextStep fix = observations.silences().values().stream().anyMatch(Reachability::isLockedOut)
                 ? NextStep.manual(LockedOutException.ADVICE)
                 : FIX_CONNECTION;
         return Diagnostic.error(SUMMARY, resource.address() + " (" + resource.location() + "): " + cause.reason() + ".")

@@ -136,7 +136,7 @@ public final class Capabilities {
                 boolean removesFromHost = change instanceof Change.Delete
                         && context.observed(address) instanceof Observed.Unreachable
                         && !address.is(Kinds.VOLUME);
-                needed.removeIf(host -> context.isLost(host) && !removesFromHost);
+                needed.removeIf(host -> context.reachability(host).isLost() && !removesFromHost);
             }
             if (change.builds()) {
                 context.spec(address).ifPresent(spec -> needed.addAll(hosts(current, spec)));

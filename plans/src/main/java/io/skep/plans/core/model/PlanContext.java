@@ -6,6 +6,7 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +70,8 @@ public interface PlanContext {
     /** Returns the observed state of a resource, or {@link Observed.Absent} if it was not refreshed. */
     Observed observed(Address address);
 
-    /**
-     * Returns the hosts in the state whose machines did not answer the refresh, including those that the plan destroys
-     * or replaces.
-     */
-    SortedSet<Address> silentHosts();
+    /** Returns the condition in which the refresh found a host, or that the user has given it up. */
+    Reachability reachability(Address host);
 
     /**
      * Returns the silent hosts that the plan works around, and for which changes are deferred. That excludes a host
@@ -101,9 +99,6 @@ public interface PlanContext {
      * backup.
      */
     boolean erasesVolumes();
-
-    /** Returns whether {@code -lost} names a host: it does not answer, and the user gives up what is on it. */
-    boolean isLost(Address host);
 
     /**
      * Returns whether a command such as {@code drain} has chosen the steps. The plan then has no changes, and runs at once.

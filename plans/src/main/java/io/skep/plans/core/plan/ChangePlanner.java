@@ -92,7 +92,7 @@ final class ChangePlanner {
         this.deferred = Set.copyOf(deferred);
         this.decisions = decisions;
         this.inputs = inputs;
-        this.unreachableResources = new UnreachableResources(inputs.observed().values());
+        this.unreachableResources = new UnreachableResources(inputs.observations());
         this.forcedReplacements =
                 AddressMatcher.match(inputs.options().replaces(), "replace", inputs.addresses(), new Diagnostics());
         this.deferredValues = new DeferredValues(inputs.resolver(), this::stableOutputs);

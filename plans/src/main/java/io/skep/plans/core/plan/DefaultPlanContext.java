@@ -23,6 +23,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
@@ -47,7 +48,7 @@ public final class DefaultPlanContext implements PlanContext {
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
-    private final SortedSet<Address> silentHosts;
+
     private final Set<Exemption> exemptions;
     private final Set<Address> deferred;
     private final SurveyResults surveys;
@@ -81,7 +82,7 @@ public final class DefaultPlanContext implements PlanContext {
         this.changes = new HashMap<>(changes);
         this.addresses = inputs.addresses();
         SilentHosts silent = new SilentHosts(inputs);
-        this.silentHosts = silent.all();
+
         this.awaitedHosts = Collections.unmodifiableSortedSet(
                 new TreeSet<>(silent.canBeWorkedAround() ? silent.remaining(this::change) : List.of()));
     }
@@ -105,7 +106,7 @@ public final class DefaultPlanContext implements PlanContext {
                 /* readsTerraformFiles= */ false,
                 exemptions);
         context.effects = Optional.of(effects);
-        context.awaitedHosts = new TreeSet<>(context.silentHosts);
+        context.awaitedHosts = new TreeSet<>(new SilentHosts(inputs).all());
         context.awaitedHosts.removeAll(effects.subjects(Effect.RestartsMachine.class));
         return context;
     }
@@ -153,11 +154,6 @@ public final class DefaultPlanContext implements PlanContext {
         return inputs.options().eraseVolumes();
     }
 
-    @Override
-    public boolean isLost(Address host) {
-        return inputs.options().lostHosts().contains(host);
-    }
-
     private SortedSet<Address> computeDesiredAddresses(String kind) {
         TreeSet<Address> all = new TreeSet<>(addresses(kind));
         all.removeIf(address -> !existsAfterApply(address));
@@ -202,8 +198,8 @@ public final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
-    public SortedSet<Address> silentHosts() {
-        return silentHosts;
+    public Reachability reachability(Address host) {
+        return inputs.reachability(host);
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.List;
@@ -49,8 +51,8 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
-    public SortedSet<Address> silentHosts() {
-        return index.silentHosts();
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
     }
 
     @Override
@@ -120,11 +122,6 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
 
     @Override
     public boolean erasesVolumes() {
-        return false;
-    }
-
-    @Override
-    public boolean isLost(Address host) {
         return false;
     }
 

@@ -227,13 +227,19 @@ public final class PlanOperation {
                 context,
                 state.ownership(topology.name()),
                 refresh.outputs(),
-                refresh.observed(),
+                refresh.observations(),
                 new RefreshCache(),
                 _ -> false,
                 new Round(topology, refresh, new Decisions()).pinned().resources());
         SurveyResults surveys = refresh.surveys().with(PreloadedServices.class, PreloadedServices.read(view));
         return new RefreshSnapshot(
-                refresh.observed(), refresh.outputs(), refresh.pinned(), surveys, refresh.hosts(), refresh.cache());
+                refresh.observed(),
+                refresh.silences(),
+                refresh.outputs(),
+                refresh.pinned(),
+                surveys,
+                refresh.hosts(),
+                refresh.cache());
     }
 
     private PlanResult plan(Round round, State state, PlanOptions options, SurveyResults surveys) {
@@ -243,7 +249,7 @@ public final class PlanOperation {
                 .plan(
                         round.pinned(),
                         state,
-                        round.refresh().observed(),
+                        round.refresh().observations(),
                         options,
                         diagnostics,
                         surveys,

@@ -124,7 +124,7 @@ final class PlanRounds {
         while (true) {
             Decisions pass = round.decisions().startCollectingPass();
             UnaryOperator<Value> plannedValues =
-                    planner.collectQuestions(topology, state, round.refresh().observed(), options, pass);
+                    planner.collectQuestions(topology, state, round.refresh().observations(), options, pass);
             if (pass.questions().isEmpty()) {
                 return plannedValues;
             }

@@ -29,7 +29,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class Planner {
     }
 
     /** Computes the changes, then their steps, then the order of the steps. */
-    public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> observed, PlanOptions options) {
+    public PlanResult plan(Topology topology, State state, Observations observed, PlanOptions options) {
         return plan(topology, state, observed, options, new TreeMap<>(), SurveyResults.NONE, new Decisions());
     }
 
@@ -77,11 +77,7 @@ public final class Planner {
      * @return a function that resolves every part of a value that is known by now
      */
     UnaryOperator<Value> collectQuestions(
-            Topology topology,
-            State state,
-            SortedMap<Address, Observed> observed,
-            PlanOptions options,
-            Decisions pass) {
+            Topology topology, State state, Observations observed, PlanOptions options, Decisions pass) {
         PlanInputs inputs = inputs(topology, MovedResources.of(topology, state, types), observed, options);
         DependencyOrder order = DependencyOrder.of(inputs.desiredDependencies());
         ChangePlanner changePlanner = new ChangePlanner(inputs, pass, Set.of(), SurveyResults.NONE);
@@ -91,8 +87,7 @@ public final class Planner {
         return changePlanner::resolveKnown;
     }
 
-    private PlanInputs inputs(
-            Topology topology, MovedResources moves, SortedMap<Address, Observed> observed, PlanOptions options) {
+    private PlanInputs inputs(Topology topology, MovedResources moves, Observations observed, PlanOptions options) {
         SortedMap<Address, Resource> desired = new TreeMap<>();
         if (options.usesTopology()) {
             desired.putAll(topology.resources());
@@ -101,7 +96,7 @@ public final class Planner {
         return new PlanInputs(
                 desired,
                 moves.state(),
-                new HashMap<>(observed),
+                observed.withResources(new HashMap<>(observed.resources())),
                 types,
                 new Differ(digests),
                 resolver,
@@ -113,7 +108,7 @@ public final class Planner {
     PlanResult plan(
             Topology topology,
             State state,
-            SortedMap<Address, Observed> observed,
+            Observations observed,
             PlanOptions options,
             SortedMap<Address, List<Diagnostic>> refreshDiagnostics,
             SurveyResults surveys,

@@ -57,7 +57,8 @@ final class UnreachableArchives {
                 .filter(engine -> engine.is(Kinds.ENGINE)
                         && isUnreachableEngine(engine, inputs.observed(engine))
                         && !context.isDeferred(engine)
-                        && (loadsArchives || !context.silentHosts().contains(engine.host()))
+                        && (loadsArchives
+                                || !context.reachability(engine.host()).isSilent())
                         && inputs.stored(engine.node()).isPresent()
                         && hasArchives(inputs.latestSpec(engine))
                         && !isChanged(changes, engine))

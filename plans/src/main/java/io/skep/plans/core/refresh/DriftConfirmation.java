@@ -97,7 +97,7 @@ public final class DriftConfirmation {
         return new PlanInputs(
                 new TreeMap<>(),
                 state,
-                observed,
+                refresh.observations().withResources(observed),
                 context.types(),
                 differ,
                 context.resolver(),

@@ -10,6 +10,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import java.util.TreeMap;
 
@@ -29,7 +30,10 @@ public record HostAccess(OperationContext context, ReadContext readContext) {
             outputs.merge(address, stored.outputs());
             assumed.put(address, new Observed.Present(stored.spec(), stored.outputs()));
         });
-        return new HostAccess(context, new RefreshView(context, state.ownership(state.topology()), outputs, assumed));
+        return new HostAccess(
+                context,
+                new RefreshView(
+                        context, state.ownership(state.topology()), outputs, Observations.withoutSilence(assumed)));
     }
 
     /**

@@ -17,6 +17,7 @@ import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Reachability;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -59,7 +60,8 @@ public final class RefreshOperation {
         ReadContext assumed = HostAccess.of(context, state).readContext();
         boolean allAnswer = FanOut.map(hosts, context.parallelism(), host -> answers(assumed, host)).stream()
                 .allMatch(Boolean::booleanValue);
-        return !allAnswer && hosts.stream().anyMatch(run(state).context()::isSilent);
+        return !allAnswer
+                && hosts.stream().map(run(state).context()::reachability).anyMatch(Reachability::isSilent);
     }
 
     /** A host that rejects the login has answered. The apply's refresh reports that failure. */
@@ -87,7 +89,7 @@ public final class RefreshOperation {
         PlanInputs inputs = new PlanInputs(
                 new TreeMap<>(),
                 state,
-                refresh.observed(),
+                refresh.observations(),
                 context.types(),
                 new Differ(new SecretDigest(state.lineage())),
                 context.resolver(),

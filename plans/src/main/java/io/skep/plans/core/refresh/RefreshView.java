@@ -17,13 +17,15 @@ import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,7 +34,7 @@ import java.util.function.Predicate;
 
 /**
  * The {@link ReadContext} of one run, backed by the observations and outputs collected so far. Thread-safe if the given
- * map is.
+ * observations are.
  *
  * @param desired the topology's resources; empty in a run that neither plans nor applies
  */
@@ -40,17 +42,14 @@ public record RefreshView(
         OperationContext context,
         Ownership ownership,
         ResourceOutputs resourceOutputs,
-        Map<Address, Observed> observations,
+        Observations observations,
         RefreshCache cache,
         Predicate<Address> absentFromTopology,
         SortedMap<Address, Resource> desired)
         implements ReadContext {
 
     public RefreshView(
-            OperationContext context,
-            Ownership ownership,
-            ResourceOutputs resourceOutputs,
-            Map<Address, Observed> observations) {
+            OperationContext context, Ownership ownership, ResourceOutputs resourceOutputs, Observations observations) {
         this(context, ownership, resourceOutputs, observations, new RefreshCache(), _ -> false, new TreeMap<>());
     }
 
@@ -81,7 +80,12 @@ public record RefreshView(
 
     @Override
     public Observed observed(Address address) {
-        return observations.getOrDefault(address, new Observed.Absent());
+        return observations.of(address);
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return observations.reachability(host);
     }
 
     @Override
@@ -124,16 +128,25 @@ public record RefreshView(
 
     @Override
     public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
-        if (observed(host).isStopped()) {
+        if (reachability(host).isStopped()) {
             throw new RemoteException(host.label() + " is stopped or has lost its address", true);
         }
-        return context.hosts()
-                .connectReadOnly(host, connectionOutputs(host, deferredValues()), () -> isReportedDown(host));
+        return context.hosts().connectReadOnly(host, connectionOutputs(host, deferredValues()), witnessOf(host));
     }
 
-    private boolean isReportedDown(Address host) throws InterruptedException {
-        return context.types().find(Kinds.NODE).orElse(null) instanceof Witnessing nodes
-                && nodes.reportsDown(this, host);
+    private Witness witnessOf(Address host) {
+        return new Witness() {
+            @Override
+            public boolean reportsDown() throws InterruptedException {
+                return context.types().find(Kinds.NODE).orElse(null) instanceof Witnessing nodes
+                        && nodes.reportsDown(RefreshView.this, host);
+            }
+
+            @Override
+            public void showWait(String line) {
+                progress(line);
+            }
+        };
     }
 
     @Override

@@ -25,7 +25,9 @@ import io.skep.plans.core.survey.SurveyResults;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -56,6 +58,7 @@ public final class Refresher {
     /**
      * The observations and outputs that one refresh collected.
      *
+     * @param silences the hosts whose machines did not answer
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
      * @param surveys what the surveys read for a plan
@@ -64,11 +67,16 @@ public final class Refresher {
      */
     public record RefreshSnapshot(
             SortedMap<Address, Observed> observed,
+            Map<Address, Reachability.Silent> silences,
             ResourceOutputs outputs,
             SortedMap<Address, PinnedSpec> pinned,
             SurveyResults surveys,
             Hosts hosts,
             RefreshCache cache) {
+
+        public Observations observations() {
+            return new Observations(observed, silences);
+        }
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
@@ -76,6 +84,7 @@ public final class Refresher {
             outputs.remove(from);
             observed.put(to, observed.getOrDefault(from, new Observed.Absent()));
             observed.put(from, new Observed.Absent());
+            Optional.ofNullable(silences.remove(from)).ifPresent(silence -> silences.put(to, silence));
         }
     }
 
@@ -127,7 +136,7 @@ public final class Refresher {
 
     /** Returns a context for further reads, based on the results of a refresh. */
     public ReadContext readContext(State state, RefreshSnapshot result) {
-        return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observed());
+        return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observations());
     }
 
     /**
@@ -146,6 +155,7 @@ public final class Refresher {
         private final boolean pinSpecs;
         private final Map<Address, PinnedSpec> pinned = new ConcurrentHashMap<>();
         private final Map<Address, Observed> observed = new ConcurrentHashMap<>();
+        private final Map<Address, Reachability.Silent> silences = new ConcurrentHashMap<>();
         private final ResourceOutputs outputs = new ResourceOutputs();
         private final RefreshView view;
 
@@ -161,11 +171,12 @@ public final class Refresher {
             this.directives = directives;
             this.readStored = readStored;
             this.pinSpecs = pinSpecs;
+            Observations soFar = new Observations(observed, silences);
             this.view = new RefreshView(
-                    context.withHosts(new SilenceWatch(context.hosts(), context.types(), state, observed)),
+                    context.withHosts(new SilenceWatch(context.hosts(), context.types(), state, soFar)),
                     ownership,
                     outputs,
-                    observed,
+                    soFar,
                     new RefreshCache(),
                     /* absentFromTopology= */ address ->
                             pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
@@ -187,6 +198,7 @@ public final class Refresher {
             }
             return new RefreshSnapshot(
                     collectObservations(dependencies.keySet()),
+                    new TreeMap<>(silences),
                     outputs,
                     new TreeMap<>(pinned),
                     pinSpecs && readStored ? survey() : SurveyResults.NONE,

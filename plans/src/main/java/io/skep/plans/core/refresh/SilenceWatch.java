@@ -14,18 +14,17 @@ import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Witness;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.resource.Silence;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The connections of one refresh. When a host does not answer, this notes its {@link Silence} among the observations, and
- * the refresh does not try that host again. Thread-safe if the map is.
+ * The connections of one refresh. When a host does not answer, this adds it to the silences of the observations, and the
+ * refresh does not try that host again. Thread-safe if the observations are.
  */
-record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, Observed> observed) implements Hosts {
+record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Observations observations) implements Hosts {
 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
@@ -35,10 +34,9 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     @Override
     public Looking connectReadOnly(Address host, Entries outputs, Witness witness)
             throws RemoteException, InterruptedException {
-        Optional<NoAnswerException> silence =
-                Optional.ofNullable(observed.get(host)).flatMap(SilenceWatch::repeatedFailure);
-        if (silence.isPresent()) {
-            throw silence.get();
+        if (observations.reachability(host) instanceof Reachability.Silent silence) {
+            NoAnswerException repeated = new NoAnswerException(silence.reason());
+            throw silence.lockedOut() ? new LockedOutException(repeated) : repeated;
         }
         try {
             return hosts.connectReadOnly(host, outputs, withState(witness, host, outputs));
@@ -59,6 +57,11 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
             }
 
             @Override
+            public void showWait(String line) {
+                witness.showWait(line);
+            }
+
+            @Override
             public boolean knowsEndpoint() {
                 return hasAnsweredBefore(types, state, host)
                         && state.resource(host)
@@ -72,8 +75,13 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
 
     /** A host that has not been observed yet is being read by its driver, which may try other addresses than its own. */
     private void noteSilence(Address host, RemoteException failure) {
-        observed.computeIfPresent(
-                host, (_, found) -> found instanceof Observed.Present present ? noted(present, failure) : found);
+        if (observations.of(host) instanceof Observed.Present) {
+            observations
+                    .silences()
+                    .put(
+                            host,
+                            new Reachability.Silent(FailureMessage.of(failure), LockedOutException.explains(failure)));
+        }
     }
 
     /** A machine on which skep has not completed anything yet may still be booting, and its steps wait for it. */
@@ -96,17 +104,5 @@ record SilenceWatch(Hosts hosts, ResourceTypes types, State state, Map<Address, 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return hosts.connect(host, outputs);
-    }
-
-    private static Observed noted(Observed.Present host, RemoteException failure) {
-        String reason = FailureMessage.of(failure);
-        return LockedOutException.explains(failure) ? Silence.lockedOut(host, reason) : Silence.noted(host, reason);
-    }
-
-    /** Returns the failure that another attempt to connect would have, or empty if the host is not silent. */
-    private static Optional<NoAnswerException> repeatedFailure(Observed host) {
-        return Silence.reason(host)
-                .map(NoAnswerException::new)
-                .map(failure -> Silence.isLockOut(host) ? new LockedOutException(failure) : failure);
     }
 }

@@ -24,13 +24,13 @@ import io.skep.plans.fake.FakePace;
 import io.skep.plans.readings.RememberingHosts;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,8 +167,8 @@ class ForgottenReadingsTest {
             State state = fixture.state();
             Journal journal = context.store().openJournal(state, plan.topology(), "checksum");
             JournalWriter writer = new JournalWriter(journal, state, plan.topology());
-            RefreshView view =
-                    new RefreshView(context, state.ownership(plan.topology()), new ResourceOutputs(), Map.of());
+            RefreshView view = new RefreshView(
+                    context, state.ownership(plan.topology()), new ResourceOutputs(), Observations.NONE);
             StepRunner runner = new StepRunner(
                     view,
                     writer,

@@ -17,6 +17,7 @@ import io.skep.plans.core.survey.PlanRules;
 import io.skep.plans.fake.FakeValueResolver;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.SourceFile;
@@ -50,7 +51,7 @@ class PlannerTest {
                         PlanRules.of(rules),
                         new FakeValueResolver(Map.of()),
                         new SecretDigest("lineage"))
-                .plan(desired.topology(), state, observed, PlanOptions.DEFAULT);
+                .plan(desired.topology(), state, Observations.withoutSilence(observed), PlanOptions.DEFAULT);
     }
 
     private Plan plan(FakeTopologyBuilder desired) {

@@ -16,6 +16,7 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +55,7 @@ class HostAccessTest {
             }
         });
 
-        new HostAccess(context, new RefreshView(context, new Ownership("shop", "lineage"), outputs, new TreeMap<>()))
+        new HostAccess(context, new RefreshView(context, new Ownership("shop", "lineage"), outputs, Observations.NONE))
                 .connect(WORKER);
 
         assertThat(connected)

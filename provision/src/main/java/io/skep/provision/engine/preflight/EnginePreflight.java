@@ -13,7 +13,6 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineSnapshot;
@@ -92,8 +91,7 @@ public final class EnginePreflight {
     }
 
     private void addRestartCheck(PlanEffects effects, Address host, boolean swarmMember) {
-        Observed observed = context.observed(host);
-        if (observed instanceof Observed.Present && !observed.isStopped() && !context.isSilent(host)) {
+        if (context.reachability(host).machineAnswers()) {
             boolean certain = effects.has(host, Effect.RestartsEngine.class)
                     || effects.on(host, Effect.RestartsMachine.class).stream().anyMatch(Effect.Reboot::certain);
             restartChecks.put(host, new RestartCheck(context, host, swarmMember, certain));
@@ -101,10 +99,7 @@ public final class EnginePreflight {
     }
 
     private EngineCheck.HostToQuery hostToQuery(Address engine, @Nullable Change host) {
-        Observed observed = context.observed(engine.host());
-        if (!(observed instanceof Observed.Present)
-                || observed.isStopped()
-                || context.observed(engine) instanceof Observed.Unreachable) {
+        if (!context.reachability(engine.host()).isReadable()) {
             return EngineCheck.HostToQuery.NO_HOST;
         }
         if (host instanceof Change.Replace replace) {

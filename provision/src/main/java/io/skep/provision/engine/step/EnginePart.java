@@ -146,7 +146,7 @@ public enum EnginePart {
         Address host = engine.host();
         return context.change(engine) instanceof Change.Create
                 && context.observed(engine) instanceof Observed.Unreachable
-                && !context.observed(host).isStopped()
+                && !context.reachability(host).isStopped()
                 && !context.isPending(host)
                 && !(context.change(host) instanceof Change.Replace);
     }
@@ -188,9 +188,7 @@ public enum EnginePart {
 
     /** Returns whether the machine that a step will find ran when the plan was made. */
     static boolean isMachineRunning(Address host, PlanContext context) {
-        return context.observed(host) instanceof Observed.Present
-                && !context.observed(host).isStopped()
-                && !(context.change(host) instanceof Change.Replace);
+        return context.reachability(host).machineRuns() && !(context.change(host) instanceof Change.Replace);
     }
 
     /** Returns whether the engine that a step will find ran when the plan was made. A replaced host has another one. */

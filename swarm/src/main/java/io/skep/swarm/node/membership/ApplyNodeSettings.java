@@ -83,7 +83,7 @@ public record ApplyNodeSettings(
 
     /** A node that has just joined from a new machine is not the one whose host was silent during the refresh. */
     private boolean isSilent(ApplyContext context, String id) {
-        return context.isSilent(address.host())
+        return context.reachability(address.host()).isSilent()
                 && context.observed(address) instanceof Observed.Present present
                 && NodeOutputs.of(present.outputs()).hasId(id);
     }

@@ -8,6 +8,7 @@ import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
@@ -43,7 +44,8 @@ public record FenceNode(Address address, Address host) implements Step.Harmless 
         };
         boolean machineStays =
                 HostOutputs.of(removed).driver().map("generic"::equals).orElse(true);
-        return context.silentHosts().contains(host) && !context.observed(host).isStopped() && machineStays;
+        Reachability found = context.reachability(host);
+        return found.isSilent() && !found.isStopped() && machineStays;
     }
 
     public static boolean isFenced(NodeView node) {

@@ -152,7 +152,8 @@ final class GossipFence {
     }
 
     private boolean answers(Address host) {
-        return !context.isSilent(host) && !context.observed(host).isStopped();
+        return !context.reachability(host).isSilent()
+                && !context.reachability(host).isStopped();
     }
 
     @WithoutEffect("no constraint names this label")

@@ -31,7 +31,8 @@ public record HostOutage(
             State state, ReadContext context, List<StoredVolume> volumes, List<SourceFile> files)
             throws RemoteException, InterruptedException {
         List<Address> silent = state.resources().keySet().stream()
-                .filter(address -> address.is(Kinds.HOST) && context.isSilent(address))
+                .filter(address ->
+                        address.is(Kinds.HOST) && context.reachability(address).isSilent())
                 .toList();
         Optional<SwarmLayout> swarm = silent.isEmpty() ? Optional.empty() : SwarmLayout.read(context);
         if (swarm.isEmpty()) {

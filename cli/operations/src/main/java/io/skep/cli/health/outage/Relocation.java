@@ -6,12 +6,12 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.HclLiterals;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.PortConfig;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.service.block.PortFilter;
 import io.skep.swarm.service.placement.Constraint;
@@ -51,9 +51,7 @@ record Relocation(ReadContext context, State state, TopologyEdits topology, Depe
     }
 
     private boolean isWorking(Address host) {
-        return !context.isSilent(host)
-                && context.observed(host.engine()) instanceof Observed.Present
-                && Placement.isSchedulable(node(host));
+        return NodeStanding.of(context, host.node()).serves() && Placement.isSchedulable(node(host));
     }
 
     /** Returns whether a host has the platform and the resources for each service, and its host-mode ports are free. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation, Dependents dependents) {
 
     List<NextStep> steps() {
-        if (context.isLockedOut(dependents.host())) {
+        if (context.reachability(dependents.host()).isLockedOut()) {
             return List.of();
         } else if (dependents.isEmpty()) {
             List<NextStep> steps = new ArrayList<>(leaveDns());

@@ -25,6 +25,7 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
@@ -193,7 +194,7 @@ final class CanaryProject {
     private static PlanResult planFirstApply(Topology topology, LoadedTopology loaded, Components components) {
         State empty = new State(LINEAGE, 0, topology.name(), new TreeMap<>(), new TreeMap<>());
         return new Planner(components.types(), components.rules(), loaded.resolver(), new SecretDigest(LINEAGE))
-                .plan(topology, empty, new TreeMap<>(), PlanOptions.DEFAULT);
+                .plan(topology, empty, Observations.NONE, PlanOptions.DEFAULT);
     }
 
     /** Returns whether the last {@link #planOffline} warned that plans and states hold a value. */

@@ -19,6 +19,9 @@ public final class Disturbances {
     /** The verbs of an outage. Unlike a fault, it is an ordinary state, which excuses no failure. */
     private static final Set<String> OUTAGE_VERBS = Set.of("down", "isolate", "return", "timers");
 
+    /** The verbs that leave an engine without an answer. The next apply must restart it, so they excuse no failure either. */
+    private static final Set<String> ENGINE_VERBS = Set.of("freeze", "halt");
+
     private final SimulatedWorld world;
     private final VolumeMonitor volumes;
     private final Pace clock;
@@ -37,7 +40,14 @@ public final class Disturbances {
 
     /** Returns whether an event may make a later apply fail. */
     public static boolean isFault(String verb) {
-        return !OUTAGE_VERBS.contains(verb) && !verb.equals("leader") && !verb.equals("repair");
+        return !OUTAGE_VERBS.contains(verb)
+                && !ENGINE_VERBS.contains(verb)
+                && !verb.equals("leader")
+                && !verb.equals("repair");
+    }
+
+    public static boolean killsEngine(String verb) {
+        return ENGINE_VERBS.contains(verb);
     }
 
     public void perform(String verb, String host) throws InterruptedException {
@@ -78,7 +88,12 @@ public final class Disturbances {
             case "vanish" -> world.vanish(host);
             case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
             case "cut" -> world.cut(host, Duration.ofMinutes(1));
-            case "crash" -> world.stopEngine(host);
+            // The tasks of such an engine go on.
+            case "crash", "freeze" -> world.stopEngine(host);
+            case "halt" -> {
+                world.engine(host).stopTasks();
+                world.stopEngine(host);
+            }
             case "flush" -> world.flushFirewall(host);
             case "disk" -> world.fillDisk(host, true);
             case "down" -> world.takeDown(host);

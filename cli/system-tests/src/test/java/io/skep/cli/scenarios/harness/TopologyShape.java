@@ -1,5 +1,6 @@
 package io.skep.cli.scenarios.harness;
 
+import io.skep.cli.scenarios.random.DeadEngineScenarios;
 import io.skep.cli.scenarios.random.ProtectionScenarios;
 import io.skep.cli.scenarios.random.ProviderScenarios;
 import io.skep.cli.scenarios.random.ResticScenarios;
@@ -272,6 +273,7 @@ public record TopologyShape(
                             + render("stop = %s ", "backup_stop") + "}\n",
                     "backup");
             text.append(ResticScenarios.render(this));
+            text.append(render(DeadEngineScenarios.BUILT_IMAGE, "release"));
             volumes()
                     .forEach((name, host) ->
                             text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));
@@ -301,9 +303,13 @@ public record TopologyShape(
         return form.formatted(source);
     }
 
+    private String renderImage(String service) {
+        boolean isBuilt = service.equals("web") && settings.containsKey("release");
+        return isBuilt ? "image.app.name" : "\"img:" + settings.getOrDefault("tag-" + service, "1") + "\"";
+    }
+
     private String renderService(String name, String size, Platform platform) {
-        List<String> lines = new ArrayList<>(List.of(
-                "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
+        List<String> lines = new ArrayList<>(List.of("image = " + renderImage(name), "networks = [network.front]"));
         lines.add(render("stop_grace_period = \"%s\"", "grace"));
         lines.add(render("keep_image = %s", "keep_image"));
         lines.add(render("constraints = [\"%s\"]", "where-" + name));

@@ -3,6 +3,7 @@ package io.skep.cli.scenarios.images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -17,6 +18,7 @@ class SilentReadyNodeTest extends FleetFixture {
     private static final int DEFERRED = 6;
 
     private volatile boolean isSshDown;
+    private volatile boolean keepsSkepOut;
 
     @BeforeEach
     void applyTopology() throws IOException, InterruptedException {
@@ -59,6 +61,19 @@ class SilentReadyNodeTest extends FleetFixture {
         edit("cache:1", "cache:2");
 
         assertWaitsForNode("service.cache");
+    }
+
+    @Test
+    void a_plan_does_not_offer_to_give_up_a_host_that_keeps_skep_out() throws IOException {
+        isSshDown = true;
+        keepsSkepOut = true;
+        write("app/page", "2");
+
+        assertThat(unwrappedOutput(DEFERRED, "apply", "-auto-approve"))
+                .contains(
+                        "it needs w, which keeps SSH connections out",
+                        "The machine runs, but keeps SSH connections out")
+                .doesNotContain("-lost");
     }
 
     @Test
@@ -105,7 +120,8 @@ class SilentReadyNodeTest extends FleetFixture {
             @Override
             public void before(String host, String operation) throws RemoteException {
                 if (isSshDown && host.equals("w") && !operation.equals("find")) {
-                    throw new NoAnswerException(host + ": connection refused");
+                    NoAnswerException refusal = new NoAnswerException(host + ": connection refused");
+                    throw keepsSkepOut ? new LockedOutException(refusal) : refusal;
                 }
             }
 

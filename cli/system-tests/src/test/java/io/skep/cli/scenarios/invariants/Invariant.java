@@ -51,6 +51,7 @@ public interface Invariant {
                 new ProtectionHolds(),
                 new LossesGoLast(),
                 new WorkGoesOn(),
+                new EnginesComeBack(),
                 new ReturnDoesNoHarm(),
                 new GracePeriodsKept(),
                 new ShortViewHidesNothing(),

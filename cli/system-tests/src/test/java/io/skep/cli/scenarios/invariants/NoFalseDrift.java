@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class NoFalseDrift implements Invariant {
     private static final Set<String> OUTSIDE_EVENTS =
-            Set.of("vanish", "reboot", "crash", "flush", "disk", "down", "isolate");
+            Set.of("vanish", "reboot", "crash", "freeze", "halt", "flush", "disk", "down", "isolate");
     private static final Pattern HOST_FAULTS = Pattern.compile("reboot|gone|disk");
 
     private boolean changedOutside;

@@ -19,6 +19,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Observations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ class ExamplesTest {
         State emptyState = new State("lineage", 0, "", new TreeMap<>(), new TreeMap<>());
         Plan plan = new Planner(
                         components.types(), components.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
-                .plan(topology.orElseThrow(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
+                .plan(topology.orElseThrow(), emptyState, Observations.NONE, PlanOptions.DEFAULT)
                 .plan()
                 .orElseThrow();
         return new WarningSelection(reader.acceptances())

@@ -132,6 +132,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_when_a_release_meets_a_frozen_or_stopped_engine() throws Exception {
+        runSeries(new Series("reviving", DeadEngineScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void invariants_hold_with_commands_between_applies() throws Exception {
         runSeries(new Series("commanding", CommandScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }

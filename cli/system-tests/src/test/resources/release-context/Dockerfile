@@ -1,0 +1,3 @@
+FROM scratch
+ARG RELEASE
+LABEL release=$RELEASE
