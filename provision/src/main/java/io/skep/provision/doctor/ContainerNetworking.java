@@ -27,7 +27,7 @@ public final class ContainerNetworking {
                     "sh", "-c", Forwarding.FUNCTIONS + TimeLimits.scaleScript("""
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
-        bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
+        bridges=$(timeout 20 docker network inspect bridge docker_gwbridge \\
           --format '{{index .Options "com.docker.network.bridge.name"}}' 2> /dev/null | grep .) || exit 0
         for bridge in $bridges; do [ -d "/sys/class/net/$bridge" ] || echo "the bridge $bridge is missing"; done
         [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 1 ] || echo "IP forwarding is off (net.ipv4.ip_forward)"

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,7 @@ final class SshConnection implements Connection {
     private final ConnectionPool pool;
     private final SshSessions sessions;
     private final SocketDialer dialer;
+    private final EngineWatch engine;
     private final ReentrantLock sudoLock = new ReentrantLock();
     private boolean sudoVerified;
     private Optional<RemoteException> sudoFailure = Optional.empty();
@@ -58,6 +60,7 @@ final class SshConnection implements Connection {
         this.pool = pool;
         this.sessions = new SshSessions(host, pool);
         this.dialer = new SocketDialer(host, shell, pool, sessions);
+        this.engine = new EngineWatch(host, this::outputOf, InstantSource.system(), EngineWatch.BRIEF);
     }
 
     /** Opens the connection now, waiting up to {@code timeout} for a host that is still booting. */
@@ -71,6 +74,7 @@ final class SshConnection implements Connection {
     /** Opens the connection now, without waiting for a host to boot. */
     void openForRead(Witness witness) throws RemoteException, InterruptedException {
         pool.linkForRead(witness);
+        engine.consult(witness);
         if (shell.usesSudoPassword()) {
             verifySudo();
         }
@@ -125,11 +129,22 @@ final class SshConnection implements Connection {
 
     @Override
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
+        if (!command.mutates()) {
+            return run(engine.engineSelection(), command);
+        }
+        try {
+            return run(DetachedScripts.SELECT_LOCAL_ENGINE, command);
+        } finally {
+            engine.noteChange();
+        }
+    }
+
+    private CommandResult run(String engineSelection, Command command) throws RemoteException, InterruptedException {
         byte[] input = command.input().orElse(new byte[0]);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RemoteExec.RemoteExecResult result = exec(
                 command.line(),
-                DetachedScripts.SELECT_LOCAL_ENGINE + "\n" + command.line(),
+                engineSelection + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),
@@ -175,7 +190,11 @@ final class SshConnection implements Connection {
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
-        return new DetachedRun(host, this::runScript, id, command, lines).runToCompletion();
+        try {
+            return new DetachedRun(host, this::runScript, id, command, lines).runToCompletion();
+        } finally {
+            engine.noteChange();
+        }
     }
 
     @Override
@@ -206,11 +225,12 @@ final class SshConnection implements Connection {
     @Override
     public ReadOnlyConnection prefetch(List<Command> queries, List<String> paths)
             throws RemoteException, InterruptedException {
-        return PrefetchedConnection.of(this, this::runScript, queries, paths);
+        return engine.watch(selection -> PrefetchedConnection.of(this, this::runScript, selection, queries, paths));
     }
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
+        engine.throwIfFrozen();
         return dialer.dial(socketPath);
     }
 
@@ -248,6 +268,12 @@ final class SshConnection implements Connection {
                 return;
             }
         }
+    }
+
+    private String outputOf(String script) throws RemoteException, InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        runScript("check the engine", script, out, DEFAULT_TIMEOUT);
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     /** Runs an idempotent script. Retries after a lost connection if the output written so far can be discarded. */
@@ -311,7 +337,11 @@ final class SshConnection implements Connection {
 
         /** Runs the reads in order, in one command. If that command is cut short, the remaining reads are not cached. */
         static PrefetchedConnection of(
-                ReadOnlyConnection host, DetachedRun.Shell runner, List<Command> queries, List<String> paths)
+                ReadOnlyConnection host,
+                DetachedRun.Shell runner,
+                String engineSelection,
+                List<Command> queries,
+                List<String> paths)
                 throws RemoteException, InterruptedException {
             List<String> scripts = new ArrayList<>();
             Duration timeout = Duration.ofMinutes(1);
@@ -327,7 +357,7 @@ final class SshConnection implements Connection {
             // boundary alone. The boundary is random, so no file or output contains it.
             // A subshell for each read costs less than a new shell, and most of the files do not exist.
             String boundary = "skep-" + UUID.randomUUID();
-            String script = DetachedScripts.SELECT_LOCAL_ENGINE + "\nfor script in " + Command.quoteAll(scripts)
+            String script = engineSelection + "\nfor script in " + Command.quoteAll(scripts)
                     + "; do\n(eval \"$script\") < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s "
                     + boundary
                     + " >&2\ndone";

@@ -3,7 +3,7 @@
 # It must work on a full disk, so it has no here-document and no temporary file. It uses stat, because df may visit every mount.
 
 # An engine that has not started on a full disk, or is frozen, cannot tell its data root. Its flags and settings do.
-root=$(! { ENGINE_IS_UP; } || timeout 3 docker -H unix:///var/run/docker.sock info --format '{{.DockerRootDir}}' 2> /dev/null)
+root=$(! { ENGINE_IS_UP; } || timeout 3 docker info --format '{{.DockerRootDir}}' 2> /dev/null)
 flags=$({ tr '\0' ' ' < "/proc/$(cat /var/run/docker.pid)/cmdline" || systemctl show --property ExecStart docker; } 2> /dev/null)
 flag() { printf '%s\n' "$flags" | sed -n "s/.* --$1[= ]\([^ ]*\).*/\1/p"; }
 [ -n "$root" ] || root=$(flag data-root)

@@ -2,7 +2,7 @@
 # Prints the name servers of the host and of its running containers. ContainerNameServers reads the output.
 
 servers() { sed -n 's/^[[:space:]]*nameserver[[:space:]]\{1,\}\([^[:space:]]*\).*/\1/p' "$1" 2> /dev/null | tr '\n' ' '; }
-engine() { timeout 20 docker -H unix:///var/run/docker.sock "$@" 2> /dev/null; }
+engine() { timeout 20 docker "$@" 2> /dev/null; }
 
 # Prints where the engine's own resolver forwards a container's queries. From 26.0 a comment says so. Before, only the
 # engine's record of the sandbox does.

@@ -205,6 +205,18 @@ class ImageBuildTest {
 
     @Test
     @Order(7)
+    void a_release_waits_once_for_a_frozen_engine_and_gives_its_node_the_image() throws Exception {
+        example.lab().exec("containerd", "sh", "-c", "kill -STOP $(pidof dockerd)");
+
+        assertThat(deploy("thawed"))
+                .containsOnlyOnce("Waiting for the engine on containerd")
+                .containsSubsequence(
+                        "Configure Docker Engine on containerd", "Copy images to containerd", "Update service web")
+                .doesNotContain("did not respond");
+    }
+
+    @Test
+    @Order(8)
     void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
         skep().succeed("destroy", "-auto-approve", "-target=image.app");
 
