@@ -44,9 +44,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The {@code kept_images} resource type. {@code kept_images.X} keeps on {@code host.X} the images of the services that
- * have {@code keep_image} and may run there. It has no block. Nothing depends on it, so neither a silent host nor a
- * failed pull holds back a release.
+ * The {@code kept_images} resource type, which lets a task move to another node while the registry is down.
+ *
+ * <p>If {@code service.web} has {@code keep_image} and may run on {@code host.a}, skep derives {@code kept_images.a}.
+ * That resource pulls the service's image on the host, and creates a container from it that never starts. The engine
+ * prunes no image that a container refers to, so this container is called the image's {@linkplain ImageKeeper keeper}.
+ *
+ * <p>Nothing depends on these resources, so neither a silent host nor a failed pull holds back a release.
  */
 public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Rehearsable {
 
@@ -64,9 +68,11 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         });
     }
 
+    /** Adds a service to the {@code kept_images} resource of a node, and creates that resource if necessary. */
     private static void keepOn(Address node, Resource service, SortedMap<Address, Resource> resources) {
         Address address = node.as(Kinds.KEPT_IMAGES);
-        // The node is no dependency, because a lost host must be able to leave the swarm while its keepers remain.
+        // Do not depend on the node. Its removal would then wait for this resource's, which a lost host cannot carry
+        // out.
         SortedSet<Address> dependencies = new TreeSet<>(Set.of(node.host(), node.engine(), Cluster.ADDRESS));
         if (resources.containsKey(node.as(NodeImagesType.KIND))) {
             dependencies.add(node.as(NodeImagesType.KIND));
@@ -94,7 +100,7 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         return new Heading(125, "Kept images", "sets of kept images");
     }
 
-    /** No node of a rehearsal's copy loses its registry, so the pulls would only cost time. */
+    /** A rehearsal leaves this type out. It simulates no outage of a registry, so the pulls would only cost time. */
     @Override
     public boolean isCopied(CopyContext copy) {
         return false;
@@ -121,19 +127,24 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         try {
             EngineReader reader = HostEngines.reader(context, target.address());
             List<String> keepers = ImageKeeper.namesOn(reader);
-            Observed compared = Managers.read(context, manager -> compare(context, target, manager, reader, keepers));
-            // The keepers outlive the swarm, and can be removed without a manager.
-            boolean needsNoManager =
-                    compared instanceof Observed.Absent || target.desired().isEmpty();
-            return needsNoManager && !(compared instanceof Observed.Present)
+            Observed observed =
+                    Managers.read(context, manager -> readServices(context, target, manager, reader, keepers));
+
+            // Only a manager knows the services' images, but keepers can be removed without one. So report them as they
+            // were stored if the swarm is gone, or if no manager answers and they are to be removed anyway.
+            boolean swarmIsGone = observed instanceof Observed.Absent;
+            boolean isRemovedWithoutManager =
+                    !(observed instanceof Observed.Present) && target.desired().isEmpty();
+            return swarmIsGone || isRemovedWithoutManager
                     ? new Observed.Present(target.spec(), Entries.NONE)
-                    : compared;
+                    : observed;
         } catch (RemoteException e) {
             return new Observed.Unreachable(ErrorText.of(e));
         }
     }
 
-    private static Observed compare(
+    /** Reports for each service whether the engine has a keeper for its current image. */
+    private static Observed readServices(
             ReadContext context, RefreshTarget target, EngineReader manager, EngineReader engine, List<String> keepers)
             throws RemoteException, InterruptedException {
         KeptImagesSpec spec = KeptImagesSpec.of(target.spec());
@@ -142,6 +153,7 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         SortedMap<String, String> services = new TreeMap<>();
         for (Address service : spec.addresses()) {
             ImageName image = images.get(service);
+            // A service has no image to keep if it does not exist yet, or does not run on this node's platform.
             boolean isKept = image == null
                     || ImageKeeper.of(engine, image)
                             .filter(keeper -> keepers.contains(keeper.name()))
@@ -152,13 +164,20 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
                 target.spec().with(KeptImagesSpec.SERVICES, Values.textEntries(services)), Entries.NONE);
     }
 
-    /** A node that has missed a release is as skep left it. {@code status} reports it in words of its own. */
+    /**
+     * Reports no drift. An image is usually missing because its service has a new one, and not because someone changed the
+     * node. The plan still updates this resource, and {@code status} lists the image as not kept.
+     */
     @Override
     public Entries valuesForDrift(Entries observed, Entries storedSpec, Map<Address, Entries> deposed) {
         return storedSpec;
     }
 
-    /** An engine's update may load another image under the same tag, or switch to an empty image store. */
+    /**
+     * Updates this resource whenever its engine is updated, which may load another image under the same tag or switch to an
+     * empty image store. A refresh cannot see that in advance, so the difference names the engine as the cause. The plan
+     * shows it as "because its engine changes".
+     */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         Address dependency = dependencyChange.address();
@@ -199,6 +218,7 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         return Map.of("KeepImages", KeepImages.class, "ReleaseImages", ReleaseImages.class);
     }
 
+    /** Removes all keepers from a host, after which its images can be pruned. */
     record ReleaseImages(Address address) implements ClusterStep.OnHost {
         @Override
         public String title() {

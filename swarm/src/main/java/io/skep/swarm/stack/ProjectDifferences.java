@@ -16,80 +16,108 @@ import io.skep.swarm.warning.StackWarnings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns where {@code docker compose up} would deploy something else than a stack does. The topology stays in charge, so
- * that neither a shell's variable nor a developer's override file changes what runs.
- *
- * <p>A stack without an {@code adapt} block may never have run under Compose. For it, only Compose's own variables in
- * {@code .env} count.
+ * Warns where {@code docker compose up} would deploy something else than a stack does: under another name, from more
+ * files, with more profiles, or with other values. The topology stays in charge, so that neither a shell's variable nor
+ * a developer's override file changes what runs.
  */
-final class ProjectDifferences {
+record ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
     private static final int MAX_LISTED = 5;
+    private static final String PROFILES_VARIABLE = "COMPOSE_PROFILES";
 
-    private final EvaluatedBlock block;
-    private final ComposeProject project;
-    private final boolean isAdapted;
-    private final ComposeDefaults compose;
-
-    ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
-        this.block = block;
-        this.project = project;
-        this.isAdapted = !(block.body().get("adapt") instanceof Value.Nothing);
-        this.compose = new ComposeDefaults(block.files(), project.directory(), this::ownVariable);
+    /** Compares the stack's name, files and profiles with those that Compose would choose. */
+    void checkSelection() {
+        if (isSet("adapt")) {
+            checkAdaptedStack();
+        } else {
+            checkPlainStack();
+        }
     }
 
-    private Optional<String> ownVariable(String name) {
-        return project.variables()
-                .textOutsideBlock(name)
-                .filter(_ -> isAdapted || project.variables().isFromFile(name))
-                .filter(ProjectDifferences::isPlain);
+    /** A plain stack may never have run under Compose, so only Compose's own variables in {@code .env} count. */
+    private void checkPlainStack() {
+        ComposeDefaults compose = composeDefaults(project.variables()::isFromFile);
+        compose.nameFromVariable().ifPresent(this::checkName);
+        compose.listedPaths().ifPresent(paths -> checkFiles(paths, "accept this warning"));
+        if (compose.variables().apply(PROFILES_VARIABLE).isPresent()) {
+            checkProfiles(compose.profiles(project.model()));
+        }
+    }
+
+    /** An adapted stack promises what Compose does, so the shell's variables and Compose's defaults count too. */
+    private void checkAdaptedStack() {
+        ComposeDefaults compose = composeDefaults(_ -> true);
+        compose.nameFromVariable().or(() -> defaultName(compose)).ifPresent(this::checkName);
+
+        // A list in the attribute compose is a choice of files, as -f is, so no override file is missing from it.
+        boolean namesOneFile = block.body().get("compose") instanceof Value.Text;
+        if (compose.listedPaths().isPresent()) {
+            checkFiles(compose.paths(), "accept this warning");
+        } else if (namesOneFile) {
+            checkFiles(compose.paths(), "write `compose = " + list(project.paths()) + "`");
+        }
+
+        if (compose.variables().apply(PROFILES_VARIABLE).isPresent()
+                || project.profiles().isEmpty()) {
+            checkProfiles(compose.profiles(project.model()));
+        }
+    }
+
+    /** Returns Compose's choices, given the variables that count and that the stack's block does not set. */
+    private ComposeDefaults composeDefaults(Predicate<String> counts) {
+        return new ComposeDefaults(
+                block.files(),
+                project.directory(),
+                name -> project.variables()
+                        .textOutsideBlock(name)
+                        .filter(text -> counts.test(name) && isPrintable(text)));
     }
 
     /** Returns whether a text is free of the marks of sensitive and unknown values, which are noncharacters. */
-    private static boolean isPlain(String text) {
+    private static boolean isPrintable(String text) {
         return text.codePoints().allMatch(Character::isDefined);
     }
 
-    /** Compares the stack's name, files and profiles. */
-    void checkSelection() {
-        checkName();
-        checkFiles();
-        checkProfiles();
+    /**
+     * Returns the name that Compose takes from the file, or else from the directory. A clone's directory can have any
+     * name, so it counts only if the stack was evidently named after it.
+     */
+    private Optional<String> defaultName(ComposeDefaults compose) {
+        Optional<String> name = compose.name(project.model());
+        Optional<String> inFile = project.model().text("name");
+        return inFile.isPresent()
+                ? name.filter(_ -> isPrintable(inFile.get()))
+                : name.filter(this::isOriginOfStackName);
     }
 
-    private void checkName() {
-        boolean isDeliberate = !(block.body().get("name") instanceof Value.Nothing)
+    /**
+     * {@code init} of skep 0.5 named a stack after its directory, but dropped what a label cannot start or end with.
+     * So the directory {@code 2fa-} gave the stack {@code fa}, whose volumes are not those that Compose has filled.
+     */
+    private boolean isOriginOfStackName(String directory) {
+        String label = directory.replaceAll("^[^a-z]+|[_-]+$", "");
+        return project.name().equals(label.isEmpty() ? "app" : label);
+    }
+
+    /** Warns if Compose's volumes have other names than the stack's, unless the user has chosen the stack's name. */
+    private void checkName(String composeName) {
+        boolean isDeliberate = isSet("name")
                 || block.address().unquotedKey().isPresent()
                 || !block.address().module().isEmpty();
-        Optional<String> other = composeName().filter(name -> !name.equals(project.name()));
         Optional<String> volume = volumeNamedAfterStack();
-        if (!isDeliberate && other.isPresent() && volume.isPresent()) {
+        if (!isDeliberate && !composeName.equals(project.name()) && volume.isPresent()) {
             warn(
-                    "docker compose names this project " + other.get() + ", so it keeps data in the volume "
-                            + other.get() + "_" + volume.get() + ". The stack uses " + project.name() + "_"
+                    "docker compose names this project " + composeName + ", so it keeps data in the volume "
+                            + composeName + "_" + volume.get() + ". The stack uses " + project.name() + "_"
                             + volume.get() + ".",
                     "If the stack has the right data, add `name = " + HclLiterals.string(project.name())
                             + "` to its block. To use Compose's volumes instead, give each its `name` in the Compose file.",
                     block.range());
         }
-    }
-
-    private Optional<String> composeName() {
-        Optional<String> inFile = project.model().text("name");
-        if (!isAdapted || compose.nameFromVariable().isPresent() || !isPlain(inFile.orElse(""))) {
-            return compose.nameFromVariable();
-        }
-        // A clone's directory can have any name. It counts only if init of skep 0.5 shortened it to the stack's.
-        return compose.name(project.model())
-                .filter(name -> inFile.isPresent() || shortened(name).equals(project.name()));
-    }
-
-    private static String shortened(String name) {
-        String rest = name.replaceAll("^[^a-z]+|[_-]+$", "");
-        return rest.isEmpty() ? "app" : rest;
     }
 
     private Optional<String> volumeNamedAfterStack() {
@@ -99,30 +127,24 @@ final class ProjectDifferences {
                 .findFirst();
     }
 
-    /** A list in {@code compose} is a choice of files, as {@code -f} is, so no override file is missing from it. */
-    private void checkFiles() {
-        boolean expectsOverride = isAdapted && block.body().get("compose") instanceof Value.Text;
-        List<String> paths =
-                expectsOverride ? compose.paths() : compose.listedPaths().orElse(List.of());
-        List<String> unread = missing(paths, project.paths());
-        if (paths.containsAll(project.paths()) && !unread.isEmpty()) {
-            String toKeep = compose.listedPaths().isPresent()
-                    ? "accept this warning"
-                    : "write `compose = " + list(project.paths()) + "`";
+    /**
+     * Warns if Compose reads the stack's files and more.
+     *
+     * @param otherwise what a user does who wants only the stack's files
+     */
+    private void checkFiles(List<String> composePaths, String otherwise) {
+        List<String> unread = missing(composePaths, project.paths());
+        if (composePaths.containsAll(project.paths()) && !unread.isEmpty()) {
             warn(
                     "docker compose also reads " + Wording.list(unread, MAX_LISTED) + ", but the stack does not.",
-                    "To deploy the same, write `compose = " + list(paths)
-                            + "`, and check which ports that publishes. Otherwise " + toKeep + ".",
+                    "To deploy the same, write `compose = " + list(composePaths)
+                            + "`, and check which ports that publishes. Otherwise " + otherwise + ".",
                     locationOf("compose"));
         }
     }
 
-    private void checkProfiles() {
-        if (ownVariable("COMPOSE_PROFILES").isEmpty()
-                && (!isAdapted || !project.profiles().isEmpty())) {
-            return;
-        }
-        List<String> profiles = compose.profiles(project.model());
+    /** Warns if Compose's profiles start services that the stack leaves out. */
+    private void checkProfiles(List<String> profiles) {
         List<String> skipped = missing(
                 project.servicesOf(profiles).keySet(), project.services().keySet());
         if (!skipped.isEmpty()) {
@@ -154,6 +176,7 @@ final class ProjectDifferences {
         }
     }
 
+    /** Returns the model without its name, and without the services that no selected profile starts. */
     private static Mapping deployedPart(ComposeProject project) {
         Mapping services = project.model().mapping("services");
         for (String skipped :
@@ -163,6 +186,7 @@ final class ProjectDifferences {
         return project.model().with("services", services).without("name");
     }
 
+    /** Returns the places of the scalars that both trees have, but with different values. */
     private static Stream<SourceRange> differences(YamlNode ours, YamlNode theirs) {
         if (ours instanceof Mapping left && theirs instanceof Mapping right) {
             return left.entries().entrySet().stream()
@@ -185,6 +209,10 @@ final class ProjectDifferences {
 
     private static String list(List<String> texts) {
         return HclLiterals.value(Values.texts(texts));
+    }
+
+    private boolean isSet(String attribute) {
+        return !(block.body().get(attribute) instanceof Value.Nothing);
     }
 
     private SourceRange locationOf(String attribute) {

@@ -6,18 +6,53 @@ import io.skep.swarm.document.OneShot;
 import java.util.Optional;
 
 /**
- * Translates {@code restart} and its absence in version 2. Compose restarts nothing by default, so a seed and a server
- * can look alike. Where the files do not tell them apart, apply does: see {@link OneShot}.
+ * Translates a service's {@code restart}, or its absence, for version 2 of {@code adapt}.
+ *
+ * <p>Compose restarts nothing by default, while Swarm restarts everything. So a command that ends, such as a database
+ * migration, would repeat forever in a swarm, and its Compose file may look just like a server's. A service is deployed
+ * by the first row that fits:
+ *
+ * <table>
+ * <caption>How a service is deployed</caption>
+ * <tr><th>The files show<th>It becomes
+ * <tr><td>that another service waits for it to complete<td>a job
+ * <tr><td>that it keeps running: it always restarts, has replicas, or is a server<td>an ordinary service
+ * <tr><td>a name such as {@code migrate} or {@code seed}<td>a job
+ * <tr><td>none of these<td>a service whose first run apply watches, and scales to zero if that run succeeds
+ * </table>
+ *
+ * <p>{@link ServiceTraits} reads the files, and {@link OneShot} has the label by which apply knows what to watch.
  */
 record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
     private static final String ON_FAILURE = "on-failure";
 
-    /** Leaves apply the time to see that a task has succeeded, before Swarm starts the next. */
-    private static final String CANDIDATE_DELAY = "15s";
+    /** Gives apply the time to see that a watched task has succeeded, before Swarm starts the next. */
+    private static final String WATCHED_RESTART_DELAY = "15s";
 
-    /** What the file sets under {@code deploy} wins. */
+    private static final String ADVICE_FOR_SERVERS = " If it is a server, give it \"restart: always\".";
+
     void adapt() {
         String restart = service.definition().text("restart").orElse("");
+        translateToPolicy(restart);
+        if (!service.isReplicated() || condition().equals(Optional.of("any"))) {
+            return;
+        }
+        // "always" and "unless-stopped" are Swarm's default, and so have no condition.
+        boolean alwaysRestarts = !restart.isEmpty() && condition().isEmpty();
+        if (service.isAwaited("service_completed_successfully")) {
+            makeJob("another service waits for it to complete.");
+        } else if (alwaysRestarts || !service.hasOneReplica() || service.isServer()) {
+            noteIfItCanStayDown();
+        } else if (service.isNamedLikeOneShot()) {
+            makeJob("its name suggests that it ends. If it must keep running, give it \"restart: always\".");
+        } else {
+            noteIfItCanStayDown();
+            watchFirstRun();
+        }
+    }
+
+    /** Translates {@code no}, {@code on-failure} and {@code on-failure:3}. A policy under {@code deploy} wins. */
+    private void translateToPolicy(String restart) {
         if (restart.equals("no")) {
             setPolicy("condition", "none");
         } else if (restart.startsWith(ON_FAILURE) && condition().isEmpty()) {
@@ -26,29 +61,14 @@ record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
                 setPolicy("max_attempts", restart.substring(ON_FAILURE.length() + 1));
             }
         }
-        if (!service.isReplicated() || condition().equals(Optional.of("any"))) {
-            return;
-        }
-        boolean alwaysRestarts = condition().isEmpty() && !restart.isEmpty();
-        boolean mayRunOnce = !alwaysRestarts && service.hasOneReplica() && !service.isServer();
-        if (service.isAwaited("service_completed_successfully")) {
-            makeJob("another service waits for it to complete.");
-        } else if (mayRunOnce && service.isNamedLikeOneShot()) {
-            makeJob("its name suggests that it ends. If it must keep running, give it \"restart: always\".");
-        } else {
-            keepAsService(mayRunOnce);
-        }
     }
 
-    private void keepAsService(boolean mayRunOnce) {
+    private void noteIfItCanStayDown() {
         if (condition().isPresent()) {
             adapted.note(
                     service.name(),
                     "With its restart policy, it can stay down after a reboot or a failed health check."
-                            + " If it is a server, give it \"restart: always\".");
-        }
-        if (mayRunOnce) {
-            makeCandidate();
+                            + ADVICE_FOR_SERVERS);
         }
     }
 
@@ -62,21 +82,31 @@ record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
         setPolicy("condition", "none");
     }
 
-    private void makeCandidate() {
-        boolean isLikely = condition().isEmpty() && service.hasOwnCommand() && !service.looksLikeWorker();
-        adapted.setDefault(
-                service.name(), isLikely ? OneShot.LIKELY : "true", "deploy", "labels", OneShot.CANDIDATE_LABEL);
-        if (isLikely) {
+    /**
+     * Labels the service for apply to watch. If the file has no restart condition, it gets the one that suits what it
+     * probably is. A command of the project's own probably ends, unless it looks like a worker's. An image that runs
+     * as it was pulled is probably a server.
+     */
+    private void watchFirstRun() {
+        if (condition().isPresent()) {
+            setWatchLabel("true");
+        } else if (service.hasOwnCommand() && !service.looksLikeWorker()) {
+            setWatchLabel(OneShot.LIKELY);
             setPolicy("condition", ON_FAILURE);
             adapted.note(
                     service.name(),
-                    "It restarts only if it fails, because it may be a command that ends."
-                            + " If it is a server, give it \"restart: always\".");
-        } else if (condition().isEmpty()) {
-            setPolicy("delay", CANDIDATE_DELAY);
+                    "It restarts only if it fails, because it may be a command that ends." + ADVICE_FOR_SERVERS);
+        } else {
+            setWatchLabel("true");
+            setPolicy("delay", WATCHED_RESTART_DELAY);
         }
     }
 
+    private void setWatchLabel(String value) {
+        adapted.setDefault(service.name(), value, "deploy", "labels", OneShot.CANDIDATE_LABEL);
+    }
+
+    /** Returns the restart condition that the file or this translation has set so far. */
     private Optional<String> condition() {
         return adapted.service(service.name())
                 .mapping("deploy")
@@ -84,6 +114,7 @@ record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
                 .text("condition");
     }
 
+    /** Sets a key of the restart policy, unless the file sets it. */
     private void setPolicy(String key, String value) {
         adapted.setDefault(service.name(), value, "deploy", "restart_policy", key);
     }

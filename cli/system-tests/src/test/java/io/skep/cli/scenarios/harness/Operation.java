@@ -42,6 +42,11 @@ public record Operation(String verb, String argument, int kill, String faults) {
         return new Operation("skep", line, 0, "");
     }
 
+    /** Returns an external event on a host, such as {@code reboot}, with no kill and no faults. */
+    public static Operation event(String verb, String host) {
+        return new Operation(verb, host, 0, "");
+    }
+
     public static Operation random(SplittableRandom random, TopologyShape shape) {
         int kind = random.nextInt(20);
         if (kind == 0) {

@@ -41,7 +41,7 @@ public record TopologyShape(
     private static final List<String> VERSIONS = List.of("27.5", "28.5", "29.0");
 
     public static TopologyShape random(SplittableRandom random) {
-        TopologyShape shape = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        TopologyShape shape = empty();
         shape.settings.put("version", "27.5");
         int managers = random.nextInt(10) < 3 ? 3 : random.nextInt(10) < 8 ? 1 : 0;
         for (int index = 0; index < managers; index++) {
@@ -105,6 +105,53 @@ public record TopologyShape(
         return new TopologyShape(hosts, newServices, settings);
     }
 
+    /** Returns a shape without hosts, services or settings. */
+    public static TopologyShape empty() {
+        return new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    }
+
+    /** Returns a copy with a host that is a {@code manager} or a {@code worker}. */
+    public TopologyShape withHost(String name, String role) {
+        TreeMap<String, String> newHosts = new TreeMap<>(hosts);
+        newHosts.put(name, role);
+        return new TopologyShape(newHosts, services, settings);
+    }
+
+    /** Returns a copy in which a service runs another tag of its image. */
+    public TopologyShape withImageTag(String service, String tag) {
+        return with("tag-" + service, tag);
+    }
+
+    /** Returns a copy in which a service mounts a volume. */
+    public TopologyShape withMount(String service, String volume) {
+        return with("volume-" + service, volume);
+    }
+
+    /** Returns a copy that declares a volume on a host. */
+    public TopologyShape withVolumeOn(String volume, String host) {
+        return with("holder-" + volume, host);
+    }
+
+    /** Returns a copy in which every declared volume has a backup. */
+    public TopologyShape withBackups() {
+        return with("backup", "1");
+    }
+
+    /** Returns a copy in which a host's node has the label {@code tier}. */
+    public TopologyShape withTierLabel(String host, String tier) {
+        return with("tier-" + host, tier);
+    }
+
+    /** Returns a copy that is applied with {@code -exclude}. */
+    public TopologyShape excluding(String address) {
+        return with("exclude", address);
+    }
+
+    /** Returns a copy that is applied with {@code -lost}. */
+    public TopologyShape declaringLost(String host) {
+        return with("lost", host);
+    }
+
     /** Returns a setting, or an empty string if it is not set. */
     public String setting(String name) {
         return settings.getOrDefault(name, "");
@@ -163,7 +210,7 @@ public record TopologyShape(
 
     /** Parses the format of {@link #toString}. */
     public static TopologyShape parse(String text) {
-        TopologyShape shape = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        TopologyShape shape = empty();
         for (String entry : text.isBlank() ? new String[0] : text.strip().split(" +")) {
             String[] keyAndValue = entry.split("=", 2);
             switch (entry.charAt(0)) {

@@ -64,6 +64,38 @@ public record TrialResult(
                 command);
     }
 
+    /** Returns a copy that claims to be an undisturbed apply of another topology, with the same plan and outcome. */
+    public TrialResult asApplyOf(TopologyShape other) {
+        return new TrialResult(
+                Operation.apply(other),
+                Optional.of(other),
+                priorState,
+                plan,
+                planDiagnostics,
+                applyResult,
+                failure,
+                startedSteps,
+                duration,
+                mustConverge,
+                command);
+    }
+
+    /** Returns a copy in which the plan was refused, so that nothing was applied. */
+    public TrialResult asRefused() {
+        return new TrialResult(
+                operation,
+                shape,
+                priorState,
+                plan,
+                planDiagnostics,
+                /* applyResult= */ Optional.empty(),
+                failure,
+                startedSteps,
+                duration,
+                mustConverge,
+                command);
+    }
+
     /** Returns whether the plan was applied completely. */
     public boolean isComplete() {
         return applyResult.filter(ApplyResult::isComplete).isPresent()
