@@ -2,6 +2,7 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.diff.ForeignObjects;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -25,34 +26,54 @@ public final class ForeignSwarm {
     private static final String SHARE_STATE =
             "share the state that is there: add a backend to the topology, and migrate that state to it (docs/guides/state.md).";
 
+    private static final String FIND_OWNER =
+            "If this topology was applied from another directory or machine, " + SHARE_STATE
+                    + " If another topology owns the swarm, add this application to that one: " + ADD_STACK
+                    + " Continue only if no such state exists.";
+
+    /** The steps for a swarm that has this topology's name. Its state can be had, so no host needs to leave by hand. */
+    private static final List<NextStep> WITHOUT_ITS_STATE = List.of(
+            ForeignObjects.RECOVER_IF_LOST,
+            ForeignObjects.SHARE_IF_ELSEWHERE,
+            NextStep.manual("If another topology of the same name owns the swarm, add this application to that one: "
+                    + ADD_STACK),
+            NextStep.manual("To give the swarm up instead, run `skep destroy` with its state."));
+
     private ForeignSwarm() {}
 
     public static Observed observe(ReadContext context, Address node, Membership membership)
             throws RemoteException, InterruptedException {
         Optional<String> owner = owner(context, membership);
-        List<NextStep> steps = new ArrayList<>();
-        if (context.outputs(Kinds.SWARM).isEmpty()) {
-            steps.add(NextStep.manual(firstAdvice(owner, context.ownership().topology())));
-        }
-        steps.addAll(SwarmDirectory.stepsToLeave(context, node, membership));
         String swarm = owner.map(name -> "a swarm that another state of skep manages, as the topology \"" + name + "\"")
                 .orElse("a swarm that skep did not create");
-        return new Observed.Foreign(node.label() + " is in " + swarm + " (" + membership.describeState() + ")", steps);
+        return new Observed.Foreign(
+                node.label() + " is in " + swarm + " (" + membership.describeState() + ")",
+                nextSteps(context, node, membership, owner));
+    }
+
+    private static List<NextStep> nextSteps(
+            ReadContext context, Address node, Membership membership, Optional<String> owner)
+            throws RemoteException, InterruptedException {
+        if (!context.outputs(Kinds.SWARM).isEmpty()) {
+            return SwarmDirectory.stepsToLeave(context, node, membership);
+        }
+        if (owner.equals(Optional.of(context.ownership().topology()))) {
+            return WITHOUT_ITS_STATE;
+        }
+        List<NextStep> steps = new ArrayList<>();
+        steps.add(NextStep.manual(owner.map(ForeignSwarm::joinOwner).orElse(FIND_OWNER)));
+        steps.addAll(SwarmDirectory.stepsToLeave(context, node, membership));
+        return steps;
     }
 
     /**
      * A topology's default name is that of its directory, so even a swarm with another name may belong to a copy of
      * this topology.
      */
-    private static String firstAdvice(Optional<String> owner, String topology) {
-        if (owner.isPresent() && !owner.get().equals(topology)) {
-            return "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
-                    + owner.get() + "\": " + ADD_STACK + " If this directory is a copy of that topology, " + SHARE_STATE
-                    + " Continue only if that topology's state is lost, or to give up its swarm.";
-        }
-        return "If this topology was applied from another directory or machine, " + SHARE_STATE
-                + " If another topology owns the swarm, add this application to that one: " + ADD_STACK
-                + " Continue only if no such state exists.";
+    private static String joinOwner(String owner) {
+        return "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
+                + owner + "\": " + ADD_STACK + " If this directory is a copy of that topology, " + SHARE_STATE
+                + " Continue only if that topology's state is lost, or to give up its swarm.";
     }
 
     /**

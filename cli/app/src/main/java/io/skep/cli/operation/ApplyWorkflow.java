@@ -347,7 +347,7 @@ public final class ApplyWorkflow {
     }
 
     /** Writes the hosts' current addresses into skep's SSH configuration and Docker contexts. */
-    private static void updateClientFiles(CommandSession session, State state) {
+    public static void updateClientFiles(CommandSession session, State state) {
         try {
             new SshConfig(session.skep()).write(state);
             TlsEngines.contexts(session.skep()).sync(state, TlsEngines.lookup(session.skep()));

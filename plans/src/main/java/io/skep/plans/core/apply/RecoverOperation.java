@@ -3,8 +3,12 @@ package io.skep.plans.core.apply;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.LineageSource;
 import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PartialListException;
 import io.skep.plans.core.model.Resource;
@@ -44,8 +48,9 @@ import java.util.UUID;
  * <li>Adopts the resources that belong to this state, and reports the others.
  * </ol>
  *
- * <p>Adopted resources are stored as partially created, so the next plan refreshes them and the next apply completes
- * them. If an adopted resource is no longer in the topology, that apply destroys it instead.
+ * <p>A resource that matches the topology is stored as complete, so the next plan leaves it alone. One that differs
+ * is stored as partly updated, and one that could only be listed as partly created. The next apply finishes both. If an
+ * adopted resource is no longer in the topology, that apply destroys it instead.
  */
 public final class RecoverOperation {
     private final OperationContext context;
@@ -180,7 +185,13 @@ public final class RecoverOperation {
                         + ") belongs to another state with the same topology name and was not imported.");
             } else if (result.resource(owned.address()).isEmpty()) {
                 adopted.add(owned.address());
-                result = result.with(partiallyCreated(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>()));
+                result = result.with(new ResourceState(
+                        owned.address(),
+                        owned.spec(),
+                        owned.outputs(),
+                        new TreeSet<>(),
+                        ResourceStatus.CREATING,
+                        /* pendingSerial= */ 0));
             }
         }
         return result;
@@ -208,12 +219,20 @@ public final class RecoverOperation {
                 continue;
             }
             switch (observedState(refresh, address)) {
-                case Observed.Present(var _, Entries outputs) -> {
+                case Observed.Present(Entries values, Entries outputs) -> {
                     if (!adopted.contains(address)) {
                         adopted.add(address);
                     }
-                    Entries spec = withoutUnknown(view.deferredValues().resolveKnown(desired.spec()));
-                    result = result.with(partiallyCreated(address, spec, outputs, desired.dependencies()));
+                    Entries spec = view.deferredValues().resolveKnown(desired.spec());
+                    ResourceStatus status =
+                            matches(address, spec, values, state) ? ResourceStatus.SETTLED : ResourceStatus.CHANGING;
+                    result = result.with(new ResourceState(
+                            address,
+                            withoutUnknown(spec),
+                            outputs,
+                            desired.dependencies(),
+                            status,
+                            /* pendingSerial= */ 0));
                 }
                 case Observed.Unreachable(String reason, var _) ->
                     findings.add(
@@ -242,9 +261,15 @@ public final class RecoverOperation {
         }
     }
 
-    private static ResourceState partiallyCreated(
-            Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
-        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.CREATING, /* pendingSerial= */ 0);
+    /**
+     * Returns whether the observed values show the whole spec. Only then may the state say that the spec was applied,
+     * because later refreshes take from the state what they cannot observe, such as a cloud firewall's rules.
+     */
+    private boolean matches(Address address, Entries spec, Entries observed, State state) {
+        ResourceType type = context.types().of(address);
+        List<Difference> differences =
+                new Differ(new SecretDigest(state.lineage())).differences(type.schema(), spec, Entries.NONE, observed);
+        return Diffing.of(type).reviseDifferences(differences, observed).isEmpty();
     }
 
     /** Returns the spec without the attributes that stay unknown until other resources are refreshed. */

@@ -13,10 +13,22 @@ import java.util.Optional;
 
 /** Explains why a resource cannot be created while an object that the state does not have under its address is in the way. */
 public record ForeignObjects(PlanInputs inputs) {
-    private static final NextStep FIX_FOREIGN = NextStep.manual(
-            "If another directory or machine has this topology's state, share that state (docs/guides/state.md)."
-                    + " If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores"
-                    + " the state. Otherwise, manage it with `skep import` or `skep adopt`, or rename it in the topology.");
+    /**
+     * The first step if the object may be one of a lost state. It is no plain command, because skep cannot tell a lost state
+     * from one on another machine, and two states must not manage the same objects.
+     */
+    public static final NextStep RECOVER_IF_LOST =
+            NextStep.manual("If this topology's state is lost, rebuild it with `skep recover`.");
+
+    /** The step for a state that is not lost. */
+    public static final NextStep SHARE_IF_ELSEWHERE = NextStep.manual(
+            "If another directory or machine has this topology's state, share that state (docs/guides/state.md).");
+
+    private static final List<NextStep> USUAL_STEPS = List.of(
+            RECOVER_IF_LOST,
+            SHARE_IF_ELSEWHERE,
+            NextStep.manual(
+                    "Otherwise, manage it with `skep import` or `skep adopt`, or rename it in the topology. `skep orphans` lists the hosts of other states."));
 
     public Diagnostic error(Resource resource, Entries spec, Observed.Foreign foreign) {
         Address address = resource.address();
@@ -26,7 +38,7 @@ public record ForeignObjects(PlanInputs inputs) {
                                 address + " (" + resource.location()
                                         + ") already exists and is not managed by this state: " + foreign.reason()
                                         + ".")
-                        .with(foreign.nextSteps().isEmpty() ? List.of(FIX_FOREIGN) : foreign.nextSteps()));
+                        .with(foreign.nextSteps().isEmpty() ? USUAL_STEPS : foreign.nextSteps()));
     }
 
     /**

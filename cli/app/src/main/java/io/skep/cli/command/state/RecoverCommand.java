@@ -2,6 +2,7 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.OtherWorkspaces;
+import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionFlags;
@@ -75,7 +76,7 @@ public final class RecoverCommand extends TopologyCommand {
                 OtherWorkspaces.of(skep(), options.variableInputs())
                         .requireUnowned(recovery.state().lineage(), skep().invocation());
             }
-            return write(store, salvaged, recovery);
+            return write(session, store, salvaged, recovery);
         }
     }
 
@@ -87,7 +88,8 @@ public final class RecoverCommand extends TopologyCommand {
                 List.of("Using generation " + serial + ". It does not include later changes."));
     }
 
-    private ExitCode write(BackendStateStore store, SalvageResult salvaged, RecoveryResult recovery) {
+    private ExitCode write(
+            CommandSession session, BackendStateStore store, SalvageResult salvaged, RecoveryResult recovery) {
         recovery.adopted().forEach(address -> print("Found and imported: " + address));
         recovery.findings().forEach(this::print);
         int resourceCount = recovery.state().resourceCount();
@@ -119,6 +121,8 @@ public final class RecoverCommand extends TopologyCommand {
             return declined.get();
         }
         State written = store.supersede(recovery.state());
+        // The next plan may be empty, and then no apply writes these files.
+        ApplyWorkflow.updateClientFiles(session, written);
         print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `"
                 + skep().invocation() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;

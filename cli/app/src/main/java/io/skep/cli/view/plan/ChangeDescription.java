@@ -148,7 +148,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         if (metadata.moves().containsKey(update.address())) {
             return "";
         }
-        return Diffing.of(types.of(update.address())).updatesExisting()
+        // After skep recover, a host is updated once, because a refresh cannot see all of its settings.
+        return update.address().is(Kinds.HOST)
+                        || Diffing.of(types.of(update.address())).updatesExisting()
                 ? "skep takes it over, or its last change did not succeed"
                 : "its last change did not succeed; this checks that it works again";
     }

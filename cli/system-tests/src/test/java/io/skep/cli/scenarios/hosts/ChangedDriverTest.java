@@ -94,12 +94,18 @@ class ChangedDriverTest extends ProviderVmsFixture {
         Files.move(directory.resolve(".skep/state"), directory.resolve("lost"));
         Files.delete(directory.resolve(".skep/state.json"));
         if (plansFirst) {
-            assertThat(run("plan").err()).contains("recover");
+            assertThat(refusal())
+                    .containsPattern(
+                            "Next steps, in order: If this topology's state is lost, rebuild it with `skep \\S+ recover`")
+                    .doesNotContain("systemctl stop", "swarm leave");
         }
 
         assertThat(succeed("recover", "-auto-approve"))
                 .contains("Found and imported: swarm.cluster", "Found and imported: service.web");
-        assertThat(succeed("plan")).contains(" 0 to destroy");
+        assertThat(succeed("plan"))
+                .contains("5 hosts will be updated in place", "skep takes it over", "no service restarts")
+                .contains("0 to add, 5 to change, 0 to destroy");
+        apply();
     }
 
     @Test
