@@ -16,6 +16,9 @@ import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.CloudDriver;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.Starter;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.drivers.support.JsonClient.Channel;
 import io.skep.drivers.support.Waiting;
 import io.skep.plans.apply.Ownership;
@@ -47,7 +50,8 @@ import tools.jackson.databind.JsonNode;
  * setting is needed to locate them. The key pair to delete is {@code SSHKeyID}. If {@code
  * SSHKeyFingerprint} is set, that key is the user's own, and the caller must not pass it.
  */
-public final class DigitalOceanDriver extends CloudDriver implements PowerControl, ExternalHosts, DefaultSize {
+public final class DigitalOceanDriver extends CloudDriver
+        implements PowerControl, ExternalHosts, DefaultSize, CloudProfile.Profiled {
 
     private final Map<String, String> environment;
     private final Channel channel;
@@ -72,6 +76,21 @@ public final class DigitalOceanDriver extends CloudDriver implements PowerContro
     @Override
     public Schema settings() {
         return DropletSettings.SCHEMA;
+    }
+
+    @Override
+    public CloudProfile profile() {
+        return new CloudProfile(
+                Starter.at("region = \"fra1\""),
+                new StartingQuota(3, /* perHost= */ 1, "Droplets", "Settings in the control panel"),
+                Map.of(
+                        CloudId.INSTANCE_ID,
+                        CloudProfile.NUMBER_FORMAT,
+                        CloudId.NETWORK_ID,
+                        CloudProfile.UUID_FORMAT,
+                        CloudId.FIREWALL_ID,
+                        CloudProfile.UUID_FORMAT),
+                CloudProfile.Firewall.PER_HOST);
     }
 
     @Override

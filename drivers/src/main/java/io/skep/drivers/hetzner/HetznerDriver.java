@@ -15,6 +15,9 @@ import io.skep.drivers.Tagged;
 import io.skep.drivers.support.ApiException;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.CloudDriver;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.Starter;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.JsonClient.Channel;
 import io.skep.drivers.support.Waiting;
@@ -40,7 +43,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Provisions hosts as Hetzner Cloud servers on a private network, behind firewalls. */
-public final class HetznerDriver extends CloudDriver implements PowerControl, DefaultSize {
+public final class HetznerDriver extends CloudDriver implements PowerControl, DefaultSize, CloudProfile.Profiled {
     private final HetznerClient project;
 
     /** Creates a driver that reads its token from the environment. */
@@ -71,6 +74,21 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
     @Override
     public Schema settings() {
         return HetznerSettings.SCHEMA;
+    }
+
+    @Override
+    public CloudProfile profile() {
+        return new CloudProfile(
+                Starter.at("location = \"fsn1\""),
+                new StartingQuota(5, /* perHost= */ 1, "servers", "Limits in the Hetzner Console"),
+                Map.of(
+                        CloudId.INSTANCE_ID,
+                        CloudProfile.NUMBER_FORMAT,
+                        CloudId.NETWORK_ID,
+                        CloudProfile.NUMBER_FORMAT,
+                        CloudId.FIREWALL_ID,
+                        CloudProfile.NUMBER_FORMAT),
+                CloudProfile.Firewall.PER_HOST);
     }
 
     @Override

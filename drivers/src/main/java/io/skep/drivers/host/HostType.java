@@ -145,7 +145,7 @@ public final class HostType
         }
         Entries settings = simulated ? configured : completeSettings(block, driver, configured);
         HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
-                ? new HostSpec(SIMULATED, nameOf(block), SimulatedIds.standingInFor(driverBlock.getKey()))
+                ? new HostSpec(SIMULATED, nameOf(block), SimulatedIds.standingInFor(driver))
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         // An exposed host key is replaced only on a host with an engine. Any other host runs no
         // containers that could read the key, and skep may have no route to it.

@@ -15,6 +15,9 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.CloudDriver;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.Starter;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
@@ -38,7 +41,20 @@ import java.util.function.Function;
  * {@code ExistingKey} is set). As with Docker Machine, the floating IP stays in the project, and {@code KILLED} is an
  * ordinary stop, because Nova has no forced one.
  */
-public final class OpenStackDriver extends CloudDriver implements PowerControl, ExternalHosts {
+public final class OpenStackDriver extends CloudDriver implements PowerControl, ExternalHosts, CloudProfile.Profiled {
+    /** Each operator of an OpenStack cloud chooses these names. */
+    private static final List<String> STARTER_VARIABLES = List.of("""
+            variable "image" {
+            default = "debian-13*"
+            description = "The name of an image with cloud-init, or a pattern. `openstack image list` prints the names."
+            }
+            """, """
+            variable "floating_pool" {
+            default = "public"
+            description = "The network that provides floating IPs. `openstack network list --external` prints its name."
+            }
+            """);
+
     private record Connection(OpenStackClient client, String keyName, Object groupLock) {}
 
     private record CloudLocation(String keystoneUrl, Optional<String> region) {
@@ -76,6 +92,27 @@ public final class OpenStackDriver extends CloudDriver implements PowerControl, 
     @Override
     public Schema settings() {
         return OpenStackSettings.SCHEMA;
+    }
+
+    @Override
+    public CloudProfile profile() {
+        // A cloud's smallest flavor often has too little memory for an engine.
+        String settings = "image = var.image\nmemory = \"2g\"\nfloating_pool = var.floating_pool";
+        return new CloudProfile(
+                new Starter(settings, STARTER_VARIABLES, "the defaults of the variables image and floating_pool"),
+                new StartingQuota(10, /* perHost= */ 1, "instances", "Compute, Overview in the cloud's dashboard"),
+                Map.of(
+                        CloudId.INSTANCE_ID,
+                        CloudProfile.UUID_FORMAT,
+                        CloudId.NETWORK_ID,
+                        CloudProfile.UUID_FORMAT,
+                        CloudId.SUBNET_ID,
+                        CloudProfile.UUID_FORMAT,
+                        CloudId.PORT_ID,
+                        CloudProfile.UUID_FORMAT,
+                        CloudId.SECURITY_GROUP_ID,
+                        CloudProfile.UUID_FORMAT),
+                CloudProfile.Firewall.SHARED);
     }
 
     @Override

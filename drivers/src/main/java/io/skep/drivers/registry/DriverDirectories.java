@@ -22,14 +22,12 @@ import java.util.TreeSet;
  */
 record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path> bundledDirectory) {
 
-    private static final List<String> BUNDLED = List.of("aws", "google", "jclouds");
-
-    static DriverDirectories ofThisMachine() {
+    static DriverDirectories ofThisMachine(List<String> bundled) {
         Path userDirectory = Optional.ofNullable(System.getenv("SKEP_DRIVERS"))
                 .filter(text -> !text.isBlank())
                 .map(Path::of)
                 .orElseGet(() -> LocalPaths.home().resolve(".skep/drivers"));
-        return new DriverDirectories(userDirectory, BUNDLED, Installation.resolve("drivers"));
+        return new DriverDirectories(userDirectory, bundled, Installation.resolve("drivers"));
     }
 
     SortedSet<String> names() {

@@ -21,9 +21,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The registry of drivers. A new built-in driver is a package and one entry here. One that needs large libraries is a
- * separate module and an entry in {@link DriverDirectories}. A user's driver is a directory of jars in {@code
- * ~/.skep/drivers}.
+ * The list of drivers. A new built-in driver is a package and one entry here. A user's driver is a directory of jars
+ * in {@code ~/.skep/drivers}.
  */
 public final class Drivers {
 
@@ -36,10 +35,13 @@ public final class Drivers {
             new OpenStackDriver(),
             new ProviderDriver(),
             new QemuDriver(),
-            new SimulatedDriver(),
+            new SimulatedDriver(Drivers::named),
             new VirtualBoxDriver());
 
-    private static final DriverDirectories DIRECTORIES = DriverDirectories.ofThisMachine();
+    /** The drivers that need a large SDK. Each is a submodule, and is loaded only when something names it. */
+    private static final List<String> BUNDLED = List.of("aws", "google", "jclouds");
+
+    private static final DriverDirectories DIRECTORIES = DriverDirectories.ofThisMachine(BUNDLED);
     private static final SortedMap<String, Driver> BY_NAME = new ConcurrentSkipListMap<>();
 
     static {
@@ -80,6 +82,13 @@ public final class Drivers {
     /** Returns the schema of the {@code driver "<name>" {}} block for each driver name. */
     public static Labels schemas() {
         return new Labels(names(), name -> named(name).settings());
+    }
+
+    /** Returns the names of the drivers that ship with skep, without loading any. */
+    public static SortedSet<String> shippedNames() {
+        TreeSet<String> names = new TreeSet<>(BUNDLED);
+        BUILT_IN.forEach(driver -> names.add(driver.name()));
+        return names;
     }
 
     private static SortedSet<String> names() {

@@ -3,6 +3,7 @@ package io.skep.drivers.registry;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.PowerControl;
+import io.skep.drivers.support.CloudProfile;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,8 @@ final class IsolatedDriverLoader {
 
     /** Returns a proxy that has the driver's capabilities, and calls it with its own context class loader. */
     private static Driver isolate(ClassLoader loader, Driver driver) {
-        Class<?>[] capabilities = Stream.of(Driver.class, PowerControl.class, ExternalHosts.class)
+        Class<?>[] capabilities = Stream.of(
+                        Driver.class, PowerControl.class, ExternalHosts.class, CloudProfile.Profiled.class)
                 .filter(capability -> capability.isInstance(driver))
                 .toArray(Class<?>[]::new);
         return (Driver) Proxy.newProxyInstance(Driver.class.getClassLoader(), capabilities, (_, method, args) -> {

@@ -1,9 +1,11 @@
 package io.skep.drivers.rules;
 
+import io.skep.drivers.Driver;
 import io.skep.drivers.host.HostSpec;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.CloudPorts;
+import io.skep.drivers.support.CloudProfile;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -20,9 +22,6 @@ import java.util.function.Predicate;
 public final class CloudFirewall {
     private static final String OPEN_PORTS = CloudAccess.OPEN_PORTS.name();
 
-    /** The driver whose hosts share one firewall, which has the ports of them all. */
-    private static final String SHARED_FIREWALL = "openstack";
-
     private CloudFirewall() {}
 
     /** Returns true only if it is certain that clients can reach no port of a range on the host. */
@@ -32,7 +31,10 @@ public final class CloudFirewall {
         if (resource == null || !isOnlyBehindDriverFirewall(HostSpec.Stored.of(resource.spec()))) {
             return false;
         }
-        boolean isShared = HostSpec.Stored.of(resource.spec()).driver().equals(SHARED_FIREWALL);
+        Driver driver = Drivers.named(HostSpec.Stored.of(resource.spec()).driver());
+        boolean isShared = CloudProfile.of(driver)
+                .filter(cloud -> cloud.firewall() == CloudProfile.Firewall.SHARED)
+                .isPresent();
         Collection<Resource> hostsOfFirewall = isShared
                 ? resources
                         .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -61,6 +62,13 @@ public final class SimulatedDriver implements Driver, PowerControl {
     private record Settings(@Default(DEFAULT_IMAGE) String image, Duration boot, Entries faults) {}
 
     private static final SpecReader<Settings> READER = SpecReader.of(Settings.class, SCHEMA);
+
+    private final SimulatedIds simulatedIds;
+
+    /** Creates the driver. It finds the cloud that a host stands in for by passing its name to {@code drivers}. */
+    public SimulatedDriver(Function<String, Driver> drivers) {
+        this.simulatedIds = new SimulatedIds(drivers);
+    }
 
     @Override
     public String name() {
@@ -101,7 +109,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
             ids.put(
                     id,
                     SimulatedIds.SHARED.contains(id)
-                            ? CloudIdSource.fixed(SimulatedIds.of(id, settings, 0))
+                            ? CloudIdSource.fixed(simulatedIds.of(id, settings, 0))
                             : CloudIdSource.NEW);
         }
         return ids;
@@ -184,7 +192,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
         return new LoginKey(site, "simulated");
     }
 
-    private static Found toFound(Site site, SimulatedMachine machine) {
+    private Found toFound(Site site, SimulatedMachine machine) {
         Optional<Path> key = Optional.of(loginKey(site).file().toAbsolutePath())
                 .filter(_ -> !machine.authorizedKey().isEmpty());
         Endpoint endpoint = new Endpoint(
@@ -199,7 +207,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
                 Optional.empty(),
                 settings);
         for (CloudId id : CloudId.values()) {
-            host = host.with(id, SimulatedIds.of(id, site.settings(), machine.number()));
+            host = host.with(id, simulatedIds.of(id, site.settings(), machine.number()));
         }
         return host;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -55,7 +56,7 @@ class SimulatedDriverTest extends PoweredContract {
         SimulatedMachines machines = new SimulatedMachines(stored, store, () -> NOON, faultInjector, _ -> {});
         SimulatedMachines.open(sites().dataDirectory(), () -> machines);
         SimulatedMachines.open(sites().ofLineage("lineage-2").dataDirectory(), () -> machines);
-        return new SimulatedDriver();
+        return new SimulatedDriver(Drivers::named);
     }
 
     @Override
@@ -103,7 +104,7 @@ class SimulatedDriverTest extends PoweredContract {
                 .with("image", Values.text("plan9"))
                 .with("faults", Entries.NONE.with("fial", Values.number(1)));
 
-        assertThat(new SimulatedDriver().problems(settings))
+        assertThat(new SimulatedDriver(Drivers::named).problems(settings))
                 .containsExactly(
                         "Unknown image \"plan9\". Valid images: debian-12, debian-13, ubuntu-24.04.",
                         "Unknown fault \"fial\". Valid faults: conflict, cut, disk, fail, gone, late, leader, lose, reboot, seed, skew.");

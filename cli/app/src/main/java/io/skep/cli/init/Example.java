@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +23,8 @@ import java.util.stream.Stream;
  */
 public record Example(String name, String summary, String firstCommand) {
 
-    /** Every example, the simplest first. */
-    public static final List<Example> ALL = List.of(
+    /** The examples that run without an account or machines, the simplest first. */
+    private static final List<Example> READY_TO_RUN = List.of(
             new Example("quickstart", "a three-node swarm in containers on this machine", "apply"),
             new Example("simulated", "23 hosts in memory; needs no Docker and no account", "apply"),
             new Example("stack", "Compose files deployed as a stack, in memory", "apply"),
@@ -31,24 +34,40 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("local-providers", "Terraform providers generate secrets for hosts in memory", "init"),
             new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),
             new Example("https", "an application built from source behind Caddy, in containers", "apply"),
-            new Example("blue-green", "two releases behind HAProxy and a switch, in containers", "apply"),
-            new Example("generic", "existing machines, reached over SSH", "validate"),
-            new Example("aws", "a swarm in three zones of Amazon EC2", "validate"),
-            new Example("google", "a swarm in three zones of Google Compute Engine", "validate"),
-            new Example("digitalocean", "three Droplets behind firewalls", "validate"),
-            new Example("hetzner", "three Hetzner Cloud servers on a private network", "validate"),
-            new Example("openstack", "three servers with floating IPs", "validate"),
-            new Example("jclouds", "two machines in a CloudStack cloud", "validate"),
-            new Example("plugin", "three machines from a docker-machine driver plug-in", "validate"),
-            new Example("virtualbox", "three VirtualBox machines", "validate"),
-            new Example("qemu", "two QEMU machines, without root", "validate"));
+            new Example("blue-green", "two releases behind HAProxy and a switch, in containers", "apply"));
 
+    private static final String TOPOLOGY_FILE = "main.hcl";
     private static final String IMAGE_SCRIPT = "make-image.sh";
     private static final String SHARED_IMAGE_SCRIPT = "../images/" + IMAGE_SCRIPT;
     private static final Pattern DOCS_LINK = Pattern.compile("\\[([^]]+)]\\(\\.\\./\\.\\./(docs/[^)#]+)[^)]*\\)");
 
+    /** Returns every example: first those that are ready to run, then those that show a driver, by name. */
+    public static List<Example> all() {
+        List<Example> all = new ArrayList<>(READY_TO_RUN);
+        Set<String> listed = READY_TO_RUN.stream().map(Example::name).collect(Collectors.toSet());
+        try (Stream<Path> directories = Files.list(ClassPathDirectory.of(Example.class, "examples"))) {
+            for (Path directory : directories.sorted().toList()) {
+                String name = directory.getFileName().toString();
+                Path topology = directory.resolve(TOPOLOGY_FILE);
+                if (!listed.contains(name) && Files.exists(topology)) {
+                    all.add(new Example(name, summaryOf(topology), "validate"));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot list the examples", e);
+        }
+        return all;
+    }
+
+    /** Turns a topology's opening comment, such as "# Three servers.", into "three servers". */
+    private static String summaryOf(Path topology) throws IOException {
+        String comment = UserFiles.readText(topology).lines().findFirst().orElseThrow();
+        String sentence = comment.replaceAll("^# |\\.$", "");
+        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
     public static Optional<Example> find(String name) {
-        return ALL.stream().filter(example -> example.name.equals(name)).findFirst();
+        return all().stream().filter(example -> example.name.equals(name)).findFirst();
     }
 
     /**

@@ -48,7 +48,7 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         contents.addAll(dataContents(topology));
         List<String> tasks = new ArrayList<>();
         firstHost.driver().flatMap(StarterDriver::setupTask).ifPresent(tasks::add);
-        firstHost.quotaWarning(hosts.size()).ifPresent(tasks::add);
+        firstHost.driver().flatMap(driver -> driver.quotaTask(hosts.size())).ifPresent(tasks::add);
         tasks.addAll(copyTasks(topology));
         tasks.addAll(edgeTasks(stack, topology.edgeHost()));
         tasks.addAll(dnsTasks(stack, topology.proxyHosts()));

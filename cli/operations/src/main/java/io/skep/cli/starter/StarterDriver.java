@@ -1,23 +1,22 @@
 package io.skep.cli.starter;
 
+import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.plans.failure.UserError;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The drivers whose hosts {@code skep init} can describe without further questions. */
-enum StarterDriver {
-    AWS("region = \"eu-central-1\""),
-    DIGITALOCEAN("region = \"fra1\""),
-    GOOGLE("zone = \"europe-west1-b\""),
-    HETZNER("location = \"fsn1\""),
-    LAB(""),
-    // A cloud's smallest flavor often has too little memory for an engine.
-    OPENSTACK("image = var.image\nmemory = \"2g\"\nfloating_pool = var.floating_pool"),
-    SIMULATED("");
+/**
+ * A driver whose hosts {@code skep init} can describe without further questions.
+ *
+ * @param cloud the driver's profile, or empty for a driver whose block needs no settings
+ */
+record StarterDriver(String name, Optional<CloudProfile> cloud) {
+    private static final Set<String> WITHOUT_SETTINGS = Set.of("lab", "simulated");
 
     private static final String SSH_FROM = """
             variable "ssh_from" {
@@ -26,67 +25,62 @@ enum StarterDriver {
             }
             """;
 
-    /** Each operator of an OpenStack cloud chooses these names. */
-    private static final List<String> OPENSTACK_NAMES = List.of("""
-            variable "image" {
-            default = "debian-13*"
-            description = "The name of an image with cloud-init, or a pattern. `openstack image list` prints the names."
-            }
-            """, """
-            variable "floating_pool" {
-            default = "public"
-            description = "The network that provides floating IPs. `openstack network list --external` prints its name."
-            }
-            """);
-
-    private final String settings;
-
-    StarterDriver(String settings) {
-        this.settings = settings;
-    }
-
     static StarterDriver named(String name) {
-        for (StarterDriver driver : values()) {
-            if (driver.label().equals(name)) {
-                return driver;
-            }
+        return find(name).orElseThrow(() -> unsuitable(name));
+    }
+
+    private static Optional<StarterDriver> find(String name) {
+        if (!Drivers.shippedNames().contains(name)) {
+            return Optional.empty();
         }
-        String choices = Stream.of(values()).map(StarterDriver::label).collect(Collectors.joining(", "));
-        throw new UserError("init cannot write hosts for the driver \"" + name + "\". Choose one of " + choices
+        Optional<CloudProfile> cloud = CloudProfile.of(Drivers.named(name));
+        return cloud.isPresent() || WITHOUT_SETTINGS.contains(name)
+                ? Optional.of(new StarterDriver(name, cloud))
+                : Optional.empty();
+    }
+
+    private static UserError unsuitable(String name) {
+        String choices = Drivers.shippedNames().stream()
+                .filter(other -> find(other).isPresent())
+                .collect(Collectors.joining(", "));
+        return new UserError("init cannot write hosts for the driver \"" + name + "\". Choose one of " + choices
                 + ", and then edit the driver blocks. For existing servers, give their addresses instead.");
-    }
-
-    String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    boolean isCloud() {
-        return !settings.isEmpty();
     }
 
     /** Returns the unformatted variable blocks that the driver blocks refer to. */
     List<String> variables() {
-        List<String> variables = new ArrayList<>(this == OPENSTACK ? OPENSTACK_NAMES : List.of());
-        if (isCloud()) {
-            variables.add(SSH_FROM);
-        }
-        return variables;
+        return cloud.stream()
+                .flatMap(profile -> Stream.concat(profile.starter().variables().stream(), Stream.of(SSH_FROM)))
+                .toList();
     }
 
     /** Returns what the user must check or set before the first apply. */
     Optional<String> setupTask() {
-        String guesses = this == OPENSTACK
-                ? "the defaults of the variables image and floating_pool"
-                : "the location in the driver blocks";
-        return Optional.of("Check " + guesses
-                        + ", and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'")
-                .filter(_ -> isCloud());
+        return cloud.map(profile -> "Check " + profile.starter().toCheck()
+                + ", and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
+    }
+
+    /** Returns what to do if this many hosts exceed the quota of a new account. */
+    Optional<String> quotaTask(int hostCount) {
+        return cloud.flatMap(profile -> quotaTask(profile.quota(), hostCount));
+    }
+
+    private static Optional<String> quotaTask(StartingQuota quota, int hostCount) {
+        int needed = hostCount * quota.perHost();
+        if (needed <= quota.limit()) {
+            return Optional.empty();
+        }
+        return Optional.of("A new account's quota may be only " + quota.limit() + " " + quota.unit()
+                + ", and these hosts need " + needed + ". Check it under " + quota.page()
+                + ". If it is too small, request an increase, or delete the new topology"
+                + " and run init again with -count=" + quota.limit() / quota.perHost() + ".");
     }
 
     /** Returns the unformatted block for a host that serves these ports. */
     String block(List<String> openPorts) {
         String ports = openPorts.isEmpty() ? "" : "open_ports = " + StarterTopology.list(openPorts) + "\n";
-        return "driver \"" + label() + "\" {"
-                + (isCloud() ? "\n" + settings + "\nssh_from = var.ssh_from\n" + ports : "") + "}\n";
+        String body = cloud.map(profile -> "\n" + profile.starter().settings() + "\nssh_from = var.ssh_from\n" + ports)
+                .orElse("");
+        return "driver \"" + name + "\" {" + body + "}\n";
     }
 }

@@ -75,11 +75,6 @@ public final class StarterHost {
         return driver;
     }
 
-    /** Returns what to do if this many hosts like this one exceed the quota of a new account. */
-    Optional<String> quotaWarning(int hostCount) {
-        return driver.flatMap(StartingQuota::of).flatMap(quota -> quota.warning(hostCount));
-    }
-
     String driverBlock(List<String> openPorts) {
         return machine.map(InventoryHost::driverBlock)
                 .orElseGet(() -> driver.orElseThrow().block(openPorts));

@@ -1,5 +1,6 @@
 package io.skep.cli.testrunner;
 
+import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 final class InjectedEvents {
 
     private static final Attribute FAULTS =
-            new SimulatedDriver().settings().attribute("faults").orElseThrow();
+            Drivers.named("simulated").settings().attribute("faults").orElseThrow();
 
     private static final Schema SCHEMA = Schema.of(
             hostListAttribute("vanish", "Hosts to destroy outside of skep."),
@@ -73,7 +74,7 @@ final class InjectedEvents {
                         },
                         diagnostics)
                 .values());
-        new SimulatedDriver()
+        Drivers.named("simulated")
                 .problems(Entries.NONE.with("faults", events.faults()))
                 .forEach(problem -> diagnostics.error("Invalid faults", problem, rangeOf("faults")));
         new TreeMap<>(Map.of(

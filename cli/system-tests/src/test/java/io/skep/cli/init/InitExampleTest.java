@@ -28,7 +28,7 @@ class InitExampleTest {
     private Path directory;
 
     static List<String> names() {
-        return Example.ALL.stream().map(Example::name).toList();
+        return Example.all().stream().map(Example::name).toList();
     }
 
     /** {@code ProviderExampleTest} validates the example that needs providers. */

@@ -12,6 +12,9 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.CloudDriver;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.Starter;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * settings {@code region} and {@code endpoint} say where to look. A key pair is given by its name
  * ({@code KeyName}).
  */
-public final class AwsDriver extends CloudDriver implements PowerControl, ExternalHosts {
+public final class AwsDriver extends CloudDriver implements PowerControl, ExternalHosts, CloudProfile.Profiled {
 
     private final Supplier<Ec2Hosts> hostsFactory;
     private @Nullable Ec2Hosts hosts;
@@ -58,6 +61,25 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
     @Override
     public Entries defaults(Entries settings) {
         return Entries.NONE.with("disk_type", Values.text("gp3")).with("disk_size", Values.number(16L << 30));
+    }
+
+    @Override
+    public CloudProfile profile() {
+        return new CloudProfile(
+                Starter.at("region = \"eu-central-1\""),
+                // The default type, t3.small, has two vCPUs.
+                new StartingQuota(
+                        5, /* perHost= */ 2, "on-demand vCPUs in a region", "Service Quotas in the AWS console"),
+                Map.of(
+                        CloudId.INSTANCE_ID,
+                        "i-%017d",
+                        CloudId.NETWORK_ID,
+                        "vpc-%017d",
+                        CloudId.SUBNET_ID,
+                        "subnet-%017d",
+                        CloudId.SECURITY_GROUP_ID,
+                        "sg-%017d"),
+                CloudProfile.Firewall.PER_HOST);
     }
 
     @Override

@@ -12,6 +12,9 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.CloudDriver;
+import io.skep.drivers.support.CloudProfile;
+import io.skep.drivers.support.CloudProfile.Starter;
+import io.skep.drivers.support.CloudProfile.StartingQuota;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * {@code NAME-disk}, but leaves the shared firewall rule {@code docker-machines}.
  * </ul>
  */
-public final class GoogleDriver extends CloudDriver implements PowerControl, ExternalHosts {
+public final class GoogleDriver extends CloudDriver implements PowerControl, ExternalHosts, CloudProfile.Profiled {
 
     private final Map<String, String> environment;
     private final Pace clock;
@@ -78,6 +81,23 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
         return given.image().isPresent()
                 ? defaults
                 : defaults.with("image_family", Values.text(given.series().defaultImageFamily()));
+    }
+
+    @Override
+    public CloudProfile profile() {
+        String project = "https://www.googleapis.com/compute/v1/projects/simulated/";
+        return new CloudProfile(
+                Starter.at("zone = \"europe-west1-b\""),
+                new StartingQuota(
+                        4, /* perHost= */ 1, "external addresses in a region", "Quotas in the Google Cloud console"),
+                Map.of(
+                        CloudId.INSTANCE_ID,
+                        project + "zones/simulated-zone/instances/simulated-%d",
+                        CloudId.NETWORK_ID,
+                        project + "global/networks/simulated",
+                        CloudId.SUBNET_ID,
+                        project + "regions/simulated/subnetworks/simulated"),
+                CloudProfile.Firewall.PER_HOST);
     }
 
     @Override

@@ -30,8 +30,7 @@ final class InitCompose {
     @Option(
             names = "--driver",
             paramLabel = "NAME",
-            description =
-                    "With -compose, create the hosts: aws, digitalocean, google, hetzner, openstack, lab or simulated.")
+            description = "With -compose, create the hosts with a cloud's driver, lab or simulated.")
     private @Nullable String driver;
 
     @Option(names = "--count", paramLabel = "N", description = "How many hosts -driver creates. Default: 3.")

@@ -28,7 +28,7 @@ record InitExample(SkepCommand skep) {
     }
 
     private static UserError unknownExample(String name) {
-        List<String> names = Example.ALL.stream().map(Example::name).toList();
+        List<String> names = Example.all().stream().map(Example::name).toList();
         String suggestion = NameSuggester.closest(name, names)
                 .map(closest -> " Did you mean \"" + closest + "\"?")
                 .orElse("");
@@ -36,7 +36,7 @@ record InitExample(SkepCommand skep) {
     }
 
     private static String catalog() {
-        return Example.ALL.stream()
+        return Example.all().stream()
                 .map(example -> "  %-18s %s".formatted(example.name(), example.summary()))
                 .collect(Collectors.joining("\n", "Examples, for skep init -example NAME:\n", ""));
     }

@@ -300,7 +300,7 @@ class HostKeyReplacementTest {
 
     /** Like a cloud, reports only the first key of a host. */
     private final class ExposingDriver implements Driver, PowerControl {
-        private final SimulatedDriver simulated = new SimulatedDriver();
+        private final SimulatedDriver simulated = new SimulatedDriver(Drivers::named);
 
         @Override
         public String name() {

@@ -97,7 +97,7 @@ class HostRestartsTest extends FleetFixture {
 
     @BeforeAll
     static void registerDriver() {
-        Drivers.register(new ResizableDriver(new SimulatedDriver()));
+        Drivers.register(new ResizableDriver(new SimulatedDriver(Drivers::named)));
     }
 
     @BeforeEach
