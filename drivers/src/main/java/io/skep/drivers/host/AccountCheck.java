@@ -61,9 +61,4 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
         }
         return queries.result();
     }
-
-    /** Returns whether a host certainly cannot be created. */
-    public boolean hasErrors() {
-        return diagnostics.stream().anyMatch(Diagnostic::isError);
-    }
 }

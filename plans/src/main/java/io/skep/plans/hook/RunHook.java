@@ -64,10 +64,6 @@ public record RunHook(Address address, Address hook, String event, String reason
         return "Run " + hook + " " + HookEvent.of(event).describe(address.label());
     }
 
-    public boolean isFor(HookEvent candidate) {
-        return event.equals(candidate.keyword());
-    }
-
     /** skep cannot know what the command does, so a hook has the effect that its event is meant for. */
     @Override
     public List<Effect> effects(PlanContext context) {

@@ -68,11 +68,6 @@ final class RunningSteps {
         }
     }
 
-    /** Returns the running steps, oldest first. */
-    List<RunningStep> steps() {
-        return new ArrayList<>(steps.values());
-    }
-
     /** Returns the steps that have not been shown for the given interval, and marks them as shown. */
     List<RunningStep> takeOverdue(Duration interval, Instant now) {
         List<RunningStep> overdue = new ArrayList<>();

@@ -101,11 +101,6 @@ public final class ExpressionResolver {
         return resolved;
     }
 
-    /** Returns the entries with all unknown parts resolved. */
-    public Entries resolve(Entries entries) {
-        return (Entries) resolve((Value) entries);
-    }
-
     private static boolean isVariable(Source source) {
         return source.captured().entries().isEmpty() && source.expression().startsWith(VARIABLE_PREFIX);
     }

@@ -47,29 +47,10 @@ public final class VariableValueCollector {
     private final boolean mayBeSensitive;
     private final boolean isTerraformRoot;
 
-    /** Creates a collector that assumes that the variable files contain sensitive values. */
-    public VariableValueCollector(Set<String> declaredNames, TopologyFiles files, Diagnostics diagnostics) {
-        this(declaredNames, /* mayBeSensitive= */ true, /* isTerraformRoot= */ false, files, diagnostics);
-    }
-
     public VariableValueCollector(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
-        this(
-                declarations.variables().keySet(),
-                declarations.hasSensitiveVariable(),
-                declarations.isTerraformRoot(),
-                files,
-                diagnostics);
-    }
-
-    private VariableValueCollector(
-            Set<String> declaredNames,
-            boolean mayBeSensitive,
-            boolean isTerraformRoot,
-            TopologyFiles files,
-            Diagnostics diagnostics) {
-        this.isTerraformRoot = isTerraformRoot;
-        this.declaredNames = declaredNames;
-        this.mayBeSensitive = mayBeSensitive;
+        this.declaredNames = declarations.variables().keySet();
+        this.mayBeSensitive = declarations.hasSensitiveVariable();
+        this.isTerraformRoot = declarations.isTerraformRoot();
         this.files = files;
         this.diagnostics = diagnostics;
     }

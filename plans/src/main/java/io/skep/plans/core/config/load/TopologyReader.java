@@ -139,13 +139,8 @@ public final class TopologyReader {
         return unsetVariables;
     }
 
-    /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
-    public ExpressionSession expressionSession(Path directory, Collection<VariableInput> inputs) {
-        return expressionSession(directory, inputs, UnaryOperator.identity());
-    }
-
     /**
-     * Like {@link #expressionSession(Path, Collection)}, for expressions that may need the values of resources.
+     * Returns an expression session for the topology in a directory, or for an empty topology if there is none.
      *
      * @param values replaces the unknown parts of a value with what is known about them
      */
