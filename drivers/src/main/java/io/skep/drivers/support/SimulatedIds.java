@@ -38,7 +38,7 @@ public final class SimulatedIds {
         String form = Values.textOf(settings, STANDS_IN_FOR)
                 .map(drivers)
                 .flatMap(CloudProfile::of)
-                .map(cloud -> cloud.idFormats().get(id))
+                .map(cloud -> cloud.idFormats().getOrDefault(id, plain))
                 .orElse(plain);
         return String.format(Locale.ROOT, form, shared ? 1 : machine);
     }
