@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.support.CloudProfile;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -60,6 +61,7 @@ class WithoutSdkTest {
                     .containsEntry(CloudId.ZONE, CloudIdSource.fixed("eu-central-1b", "region", "zones"));
             assertThat(driver.moveRestriction()).isPresent();
             assertThat(driver.adopts()).isFalse();
+            assertThat(CloudProfile.of(driver)).isPresent();
             Sites sites = new Sites(directory, "shop", "lineage-1");
             assertThatThrownBy(() -> driver.find(sites.site(settings.entries()), sites.tag("alpha")))
                     .isInstanceOf(NoClassDefFoundError.class);

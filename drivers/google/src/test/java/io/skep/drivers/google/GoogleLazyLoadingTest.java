@@ -7,6 +7,7 @@ import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.support.CloudProfile;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -81,6 +82,7 @@ class GoogleLazyLoadingTest {
                 .containsEntry(CloudId.ZONE, CloudIdSource.fixed("europe-west1-b", "zone", "zones"));
         assertThat(driver.moveRestriction()).isPresent();
         assertThat(driver.adopts()).isFalse();
+        assertThat(CloudProfile.of(driver)).isPresent();
         assertThat(loader.requestedClasses).isEmpty();
 
         Site site = new Sites(directory, "shop", "lineage").site(settings.entries());
