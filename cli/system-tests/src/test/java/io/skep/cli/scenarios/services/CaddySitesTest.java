@@ -145,4 +145,30 @@ class CaddySitesTest {
         Files.writeString(edge, Files.readString(edge).replace("ssh_from", "open_ports = [\"80\", \"443\"]\nssh_from"));
         assertThat(fleet.runSuccessfully("validate")).doesNotContain("public-port-closed");
     }
+
+    @Test
+    void a_port_that_another_host_opens_counts_if_the_cloud_has_one_firewall_for_all() throws IOException {
+        fleet.edit("= host.m", "= host.edge[0]");
+        Path edge = Files.writeString(directory.resolve("edge.hcl"), """
+            host "edge" {
+              count = 2
+              driver "openstack" {
+                image      = "debian-13"
+                memory     = "2g"
+                ssh_from   = ["203.0.113.7/32"]
+                open_ports = count.index == 1 ? ["80", "443"] : []
+              }
+              engine {}
+              swarm { role = "worker" }
+            }
+            """);
+        assertThat(fleet.runSuccessfully("validate")).doesNotContain("public-port-closed");
+
+        Files.writeString(
+                edge,
+                Files.readString(edge)
+                        .replace("openstack", "hetzner")
+                        .replace("memory     = \"2g\"", "location = \"fsn1\""));
+        assertThat(fleet.runSuccessfully("validate")).contains("public-port-closed");
+    }
 }
