@@ -38,7 +38,7 @@ public record Site(
 
     /** Returns a site for read-only calls. */
     public static Site of(ReadContext context, Entries settings) {
-        return new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
+        return new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::relay);
     }
 
     /** Returns a site for applying changes, with secrets resolved. */
@@ -48,7 +48,7 @@ public record Site(
                 context.directory(),
                 context.dataDirectory(),
                 context.resolve(settings),
-                context::progress);
+                context::relay);
     }
 
     /** Returns a site for adopting an existing machine. Adoption needs no secrets, so they stay unresolved. */
@@ -58,7 +58,7 @@ public record Site(
                 context.directory(),
                 context.dataDirectory(),
                 context.resolveDeferred(settings),
-                context::progress);
+                context::relay);
     }
 
     /** Returns the site of a host of the same topology. */
@@ -66,7 +66,7 @@ public record Site(
         return new Site(owner, directory, dataDirectory, otherSettings, progressListener, otherPending);
     }
 
-    /** Shows a progress message to the user. */
+    /** Shows a progress message to the user. One that starts with {@code note: } or {@code warning: } stays on the screen. */
     public void progress(String line) {
         progressListener.accept(line);
     }

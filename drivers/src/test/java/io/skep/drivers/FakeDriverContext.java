@@ -80,9 +80,6 @@ public final class FakeDriverContext implements ApplyContext {
     }
 
     @Override
-    public void progress(String line) {}
-
-    @Override
     public Instant now() {
         return Instant.EPOCH;
     }

@@ -9,6 +9,7 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.pace.PauseNotices;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.warning.ProgressLine;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class Main {
         // Every topology needs the security providers, and loading them takes 10 ms.
         Thread.ofPlatform().daemon().name("class preloader").start(() -> Sha256.hex(new byte[0]));
         PauseNotices.setSink(notice -> {
-            err.println(notice);
+            err.println(ProgressLine.note(notice).text());
             err.flush();
         });
         return run(args, CommandContext.system(out, err));

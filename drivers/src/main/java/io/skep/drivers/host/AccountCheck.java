@@ -10,6 +10,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -52,7 +53,7 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
                 context.directory(),
                 context.dataDirectory(),
                 Entries.NONE,
-                line -> context.listener().onEvent(new Event.ReadProgress(line)));
+                line -> context.listener().onEvent(new Event.ReadProgress(ProgressLine.parse(line))));
         AccountQueries queries = new AccountQueries(topology, occasion);
         Map<String, List<NewHost>> byDriver = NewHost.among(plan.changes(), plan.desired()).stream()
                 .collect(Collectors.groupingBy(host -> host.spec().driver(), TreeMap::new, Collectors.toList()));

@@ -45,8 +45,8 @@ public record DestroyHost(Address address, String driver, String name, Entries s
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         // Leave secrets unresolved: their variables may no longer exist, and destroying a host does not need them.
-        Site site = new Site(
-                context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
+        Site site =
+                new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::relay);
         Drivers.named(driver).destroy(site, new HostTag(context.ownership(), address, name));
         new LocalHostKeys(context.directory(), context.dataDirectory()).delete(name);
         return Entries.NONE;

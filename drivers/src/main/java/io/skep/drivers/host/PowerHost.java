@@ -87,8 +87,8 @@ public record PowerHost(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         HostTag tag = new HostTag(context.ownership(), address, name);
         // Leave secrets unresolved, as DestroyHost does: this step does not need them.
-        Site site = new Site(
-                context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
+        Site site =
+                new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::relay);
         Driver hostDriver = Drivers.named(driver);
         if (hostDriver.find(site, tag).isEmpty()) {
             throw new UserError("Host " + name + " no longer exists. Run `skep apply` to recreate it.");

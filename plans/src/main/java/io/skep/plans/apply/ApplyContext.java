@@ -9,6 +9,7 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,13 +74,9 @@ public interface ApplyContext extends ReadContext {
         return Optional.empty();
     }
 
-    /** Reports a line of progress to the user. The line must not contain secrets. */
-    @Override
-    void progress(String line);
-
     /** Raises a warning, which the apply shows after its last step. Outside an apply, it is a line of progress. */
     default void warn(Diagnostic warning) {
-        progress("warning: " + warning.detail());
+        report(ProgressLine.warning(warning));
     }
 
     /**

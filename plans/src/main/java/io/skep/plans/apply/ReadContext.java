@@ -8,6 +8,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Silence;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
+import io.skep.plans.warning.WarningType;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,8 +32,26 @@ public interface ReadContext {
     /** Returns the directory in which skep stores its own files for this topology, such as keys and caches. */
     Path dataDirectory();
 
-    /** Tells the user why a read is taking long. The line must not contain secrets. */
-    default void progress(String line) {}
+    /** Shows a line to the user at once. It must not contain secrets. */
+    default void report(ProgressLine line) {}
+
+    /** Reports what a step is doing, or why a read is taking long. */
+    default void progress(String text) {
+        report(ProgressLine.activity(text));
+    }
+
+    default void note(String text) {
+        report(ProgressLine.note(text));
+    }
+
+    default void warnNow(WarningType type, String text) {
+        report(ProgressLine.warning(type.of(text)));
+    }
+
+    /** Reports a line that a script, a hook or a driver printed, at the level that it gives. */
+    default void relay(String output) {
+        report(ProgressLine.parse(output));
+    }
 
     /** Returns something that lasts for the whole run, such as its providers. */
     default <T> T service(Class<T> type) {

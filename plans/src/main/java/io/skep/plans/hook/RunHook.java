@@ -84,7 +84,7 @@ public record RunHook(Address address, Address hook, String event, String reason
         HookSpec resolved = HookSpec.of(context.resolve(spec));
         Deque<String> lastLines = new ArrayDeque<>();
         Consumer<String> output = line -> {
-            context.progress(line);
+            context.relay(line);
             synchronized (lastLines) {
                 lastLines.add(line);
                 if (lastLines.size() > MAX_OUTPUT_LINES) {

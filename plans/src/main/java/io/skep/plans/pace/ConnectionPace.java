@@ -129,8 +129,7 @@ public final class ConnectionPace {
                         && !clock.instant().plus(next).isBefore(start.plus(WAIT_NOTICE_DELAY))
                         && !reason.equals(reported)) {
                     reported = reason;
-                    onWait.accept(
-                            "note: waiting up to " + TimeLimits.scale(timeout).toSeconds() + " s for SSH: " + reason);
+                    onWait.accept("waiting up to " + TimeLimits.scale(timeout).toSeconds() + " s for SSH: " + reason);
                 }
                 pause(next);
             }
@@ -172,7 +171,7 @@ public final class ConnectionPace {
 
     private void pause(Duration delay) throws InterruptedException {
         if (delay.compareTo(Limiter.REFUSING.window) >= 0) {
-            onPause.accept("note: pausing for " + delay.toSeconds() + " s: " + host
+            onPause.accept("pausing for " + delay.toSeconds() + " s: " + host
                     + " keeps SSH connections out, as a limit on new connections such as `ufw limit` does");
         }
         sleeper.sleep(delay);
@@ -187,7 +186,7 @@ public final class ConnectionPace {
                 Instant free = recent.get(limiter.share - 1).plus(limiter.window);
                 Duration delay = min(Duration.between(clock.instant(), free), atMost);
                 if (delay.compareTo(LONG_PAUSE) >= 0) {
-                    onPause.accept("note: pausing for " + delay.toSeconds() + " s: " + host
+                    onPause.accept("pausing for " + delay.toSeconds() + " s: " + host
                             + " limits new SSH connections, and the last commands have used up the allowance");
                 }
                 sleeper.sleep(delay.isNegative() ? Duration.ZERO : delay);

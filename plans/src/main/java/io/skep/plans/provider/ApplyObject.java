@@ -20,6 +20,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProviderWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,7 @@ record ApplyObject(
             return existing.orElseThrow().toOutputs(view, earlier);
         }
         Reply result = session.client().apply(context, session.type(), prior, again, config);
-        result.warnings().forEach(warning -> context.progress("warning: " + warning));
+        result.warnings().forEach(warning -> context.warnNow(ProviderWarnings.PROVIDER_WARNING, warning));
         // The provider returned no object, so there is nothing to store.
         if (!(result.value() instanceof Entries)) {
             // A provider that cancels its request does not know whether the server has acted on it.

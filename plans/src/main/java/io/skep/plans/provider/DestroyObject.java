@@ -15,6 +15,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.warning.ProviderWarnings;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,7 +63,7 @@ record DestroyObject(Address address) implements Step {
             Reply result = session.client()
                     .apply(context, session.type(), prior.value(), session.planDestroy(prior), Value.NOTHING)
                     .orThrow();
-            result.warnings().forEach(warning -> context.progress("warning: " + warning));
+            result.warnings().forEach(warning -> context.warnNow(ProviderWarnings.PROVIDER_WARNING, warning));
             if (!(result.value() instanceof Nothing)) {
                 throw new RemoteException(
                         session.writer()

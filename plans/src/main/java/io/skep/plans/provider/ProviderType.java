@@ -22,6 +22,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.plans.warning.ProviderWarnings;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +92,8 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
      * warning may be the only explanation of why the read is slow.
      */
     static Consumer<String> warnings(ReadContext context, Address address) {
-        return warning -> context.progress(
-                "Warning: " + address + ": " + warning + ". " + ProviderWarnings.PROVIDER_WARNING.label());
+        return warning -> context.report(
+                ProgressLine.standaloneWarning(ProviderWarnings.PROVIDER_WARNING.of(address + ": " + warning + ".")));
     }
 
     static Observed unreachable(Exception failure) {

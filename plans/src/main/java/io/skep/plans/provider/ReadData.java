@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProviderWarnings;
 
 /** Reads a data source that had to wait for other changes. {@code provider} is the spec of its provider configuration. */
 record ReadData(Address address, Entries spec, Entries provider) implements Step.Harmless {
@@ -31,6 +32,6 @@ record ReadData(Address address, Entries spec, Entries provider) implements Step
                 context.resolveDeferred(spec),
                 ProviderSession.config(session.type(), context.resolve(spec)),
                 Entries.NONE,
-                warning -> context.progress("warning: " + warning));
+                warning -> context.warnNow(ProviderWarnings.PROVIDER_WARNING, warning));
     }
 }

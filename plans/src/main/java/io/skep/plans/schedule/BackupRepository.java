@@ -1,5 +1,7 @@
 package io.skep.plans.schedule;
 
+import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
+
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
@@ -47,8 +49,10 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
         CommandResult result = context.connectReadOnly(host).query(listCommand());
         Optional<SnapshotListing> snapshots = snapshots(result);
         if (result.isSuccess() && !unreadable(result).isEmpty()) {
-            context.progress("warning: the repository of volume " + spec.volume()
-                    + " has a snapshot that cannot be read, and that may be the newest: " + unreadable(result));
+            context.warnNow(
+                    BACKUP_PROBLEM,
+                    "the repository of volume " + spec.volume()
+                            + " has a snapshot that cannot be read, and that may be the newest: " + unreadable(result));
         }
         return snapshots;
     }

@@ -1,5 +1,7 @@
 package io.skep.plans.schedule;
 
+import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -54,9 +56,12 @@ public record SeriesEnd(long series, Instant time, boolean seals) {
         CommandResult result =
                 context.connect(host).run(command(backup, context.ownership().topology()));
         if (!result.isSuccess()) {
-            context.progress("warning: the former host of volume " + backup.volume()
-                    + " can still add snapshots and remove old ones, because "
-                    + result.stderr().strip() + ". Keep that host off, and run: skep volume backup " + backup.volume());
+            context.warnNow(
+                    BACKUP_PROBLEM,
+                    "the former host of volume " + backup.volume()
+                            + " can still add snapshots and remove old ones, because "
+                            + result.stderr().strip() + ". Keep that host off, and run: skep volume backup "
+                            + backup.volume());
         }
     }
 

@@ -70,11 +70,6 @@ record BuildArchive(
 
     private static LocalProcess buildProcess(List<String> args, ApplyContext context) {
         return new LocalProcess(
-                args,
-                Optional.of(context.directory()),
-                Optional.empty(),
-                TIMEOUT,
-                context::progress,
-                context::progress);
+                args, Optional.of(context.directory()), Optional.empty(), TIMEOUT, context::relay, context::relay);
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.firewall;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -73,7 +75,8 @@ public final class ClosedPortSurvey implements Forecast.Surveyed {
             before.ifPresent(rules -> users.keySet().removeIf(port -> !rules.opens(port)));
             return Optional.of(ClosedPorts.of(host, users));
         } catch (RemoteException e) {
-            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
+            context.warnNow(
+                    CHECK_SKIPPED, "the ports in use on " + host.label() + " were not listed: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -142,7 +142,7 @@ final class Members {
             context.connectReadOnly(firewall.host()).query(FirewallStatus.COMMAND);
             return false;
         } catch (RemoteException failure) {
-            context.progress("note: skipping the firewall on " + firewall.label() + ": " + failure.getMessage());
+            context.note("skipping the firewall on " + firewall.label() + ": " + failure.getMessage());
             return true;
         }
     }

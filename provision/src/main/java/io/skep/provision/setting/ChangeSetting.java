@@ -1,5 +1,7 @@
 package io.skep.provision.setting;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.PlanContext;
@@ -16,6 +18,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.StandaloneContainers;
 import io.skep.provision.engine.step.RestartForSettings;
@@ -240,7 +243,8 @@ public record ChangeSetting(
         if (facts.status() != 0) {
             throw new UserError(target().label() + ": " + String.join("\n  ", facts.output()), advice());
         } else if (facts.has("not_undone")) {
-            context.progress("warning: an earlier change was never confirmed. " + SettingTrial.outcome(facts));
+            context.warnNow(
+                    HOST_STEP_INCOMPLETE, "an earlier change was never confirmed. " + SettingTrial.outcome(facts));
         }
         return facts;
     }
@@ -285,8 +289,9 @@ public record ChangeSetting(
                     advice());
         } else if (!kind().has(Trait.DETACHED)) {
             output.stream()
-                    .filter(line -> isCommand() || line.startsWith("warning: "))
-                    .forEach(context::progress);
+                    .map(ProgressLine::parse)
+                    .filter(line -> isCommand() || line.level() == ProgressLine.Level.WARNING)
+                    .forEach(context::report);
         }
         for (String token : said.all("trial")) {
             new SettingTrial(context, host, token, said).confirm(target(), advice());
@@ -296,7 +301,7 @@ public record ChangeSetting(
 
     private static void report(ApplyContext context, String line) {
         if (SettingFacts.isOutput(line)) {
-            context.progress(line);
+            context.relay(line);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.provision.setting;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
@@ -124,7 +126,7 @@ public record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Fo
                         .map(version -> version == 1 ? Format.ONE : Format.TWO)
                         .orElse(Format.ABSENT);
             } catch (RemoteException e) {
-                context.progress("warning: the format of a repository is not known: " + e.getMessage());
+                context.warnNow(CHECK_SKIPPED, "the format of a repository is not known: " + e.getMessage());
             }
         }
         return Format.UNKNOWN;

@@ -1,5 +1,7 @@
 package io.skep.provision.timer;
 
+import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -89,8 +91,9 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
                 throw failure.advising(NextStep.manual("The data is still on " + target.label()
                         + ". Repair the backup, or add -erase-volumes to give the data up without one."));
             }
-            context.progress("warning: " + failure.getMessage() + ". Only the old copy on " + target.label()
-                    + " will have the newest data");
+            context.warnNow(
+                    BACKUP_PROBLEM,
+                    failure.getMessage() + ". Only the old copy on " + target.label() + " will have the newest data");
             return Entries.NONE;
         }
     }

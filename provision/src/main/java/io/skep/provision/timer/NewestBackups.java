@@ -1,5 +1,7 @@
 package io.skep.provision.timer;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -91,7 +93,7 @@ public final class NewestBackups implements Forecast.Surveyed {
             return Optional.of(entry.with("time", Values.text(time.get().toString()))
                     .with("age", Values.text(ageOf(time.get(), context.now()))));
         } catch (RemoteException e) {
-            context.progress("warning: the last backup of " + volume + " is not known: " + e.getMessage());
+            context.warnNow(CHECK_SKIPPED, "the last backup of " + volume + " is not known: " + e.getMessage());
             return Optional.empty();
         }
     }

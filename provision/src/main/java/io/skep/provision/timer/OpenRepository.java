@@ -51,7 +51,7 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
         Optional<List<Snapshot>> snapshots = repository.snapshots(context).map(SnapshotListing::own);
         if (snapshots.isEmpty()) {
             repository.requireSuccess(connection.run(repository.initCommand()));
-            context.progress("note: initialized the repository of volume " + backup.volume()
+            context.note("initialized the repository of volume " + backup.volume()
                     + ". Keep its password safe: no backup can be read without it");
         }
         Optional<RestoredSnapshot> restored = RestoredSnapshot.in(context.outputs(address.as(Kinds.VOLUME)));
@@ -62,7 +62,7 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
         if (isNew
                 && snapshots.orElse(List.of()).stream()
                         .anyMatch(each -> each.isGood() && !each.series().equals(series))) {
-            context.progress("note: the repository has snapshots of an earlier volume " + backup.volume()
+            context.note("the repository has snapshots of an earlier volume " + backup.volume()
                     + ", which stay. To list them, run: skep volume snapshots " + backup.volume());
         }
         return Entries.NONE;

@@ -79,7 +79,7 @@ public record RunBackup(Address address, Address target, Entries spec, String st
             throws RemoteException, InterruptedException {
         CommandResult result = context.connect(target).runDetached(runId, command, line -> {
             if (!line.isBlank()) {
-                context.progress(line);
+                context.relay(line);
             }
         });
         if (!result.isSuccess()) {

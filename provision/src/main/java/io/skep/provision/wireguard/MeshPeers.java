@@ -86,7 +86,7 @@ final class MeshPeers {
             }
             return true;
         } catch (RemoteException | UserError failure) {
-            context.progress("note: skipping " + device + " on " + host.label() + ": " + failure.getMessage());
+            context.note("skipping " + device + " on " + host.label() + ": " + failure.getMessage());
             return false;
         }
     }

@@ -1,5 +1,7 @@
 package io.skep.provision.wireguard;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.format.Sha256;
@@ -61,7 +63,7 @@ record TunnelControl(Address host, String device) {
 
     void setPeers(ApplyContext context, List<String> lines) throws RemoteException, InterruptedException {
         for (String endpoint : answers(run(context, Command.mutating(words("peers", lines))), "unresolved")) {
-            context.progress("warning: " + host.label() + " cannot resolve the endpoint " + endpoint);
+            context.warnNow(NETWORK_PROBLEM, host.label() + " cannot resolve the endpoint " + endpoint);
         }
     }
 

@@ -12,6 +12,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ public final class FakeHostContext implements PreflightContext {
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> labeledLines = Collections.synchronizedList(new ArrayList<>());
     private final List<Diagnostic> warnings = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
@@ -155,9 +157,15 @@ public final class FakeHostContext implements PreflightContext {
         return "act-" + stepNumber;
     }
 
+    /** Returns the reported lines as a terminal shows them, with the IDs of the warnings. */
+    public String shownText() {
+        return String.join("\n", labeledLines);
+    }
+
     @Override
-    public void progress(String line) {
-        progressLines.add(line);
+    public void report(ProgressLine line) {
+        progressLines.add(line.text());
+        labeledLines.add(line.labeledText());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.skep.swarm.backup;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
@@ -61,7 +63,7 @@ public final class AbandonedBackups implements PlanCheck {
         try {
             former = goodSnapshots(context, backup, before);
         } catch (RemoteException e) {
-            context.progress("warning: the former repository of " + backup + " was not read: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the former repository of " + backup + " was not read: " + ErrorText.of(e));
             return Optional.empty();
         }
         if (former.isEmpty() || hasGoodSnapshot(context, backup, after)) {

@@ -1,5 +1,7 @@
 package io.skep.swarm.backup;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.survey.Forecast;
@@ -40,7 +42,7 @@ public final class RetentionSurvey implements Forecast.Surveyed {
                     found.add(
                             read(context, backup, BackupSpec.of(before.values()).retention(), BackupSpec.of(after)));
                 } catch (RemoteException e) {
-                    context.progress("warning: " + backup + ": " + ErrorText.of(e));
+                    context.warnNow(CHECK_SKIPPED, backup + ": " + ErrorText.of(e));
                 }
             }
         }

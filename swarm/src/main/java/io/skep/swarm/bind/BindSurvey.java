@@ -1,5 +1,7 @@
 package io.skep.swarm.bind;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.survey.Survey;
@@ -74,7 +76,8 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
         try {
             return Optional.of(missingIn(context.connectReadOnly(host).query(command(sources)), sources));
         } catch (RemoteException | UserError e) {
-            context.progress("warning: the bind sources on " + host.label() + " were not checked: " + e.getMessage());
+            context.warnNow(
+                    CHECK_SKIPPED, "the bind sources on " + host.label() + " were not checked: " + e.getMessage());
             return Optional.empty();
         }
     }

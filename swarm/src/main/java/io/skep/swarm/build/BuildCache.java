@@ -1,5 +1,7 @@
 package io.skep.swarm.build;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -47,7 +49,8 @@ record BuildCache(ApplyContext context, EngineApi engine) {
                 pruneTo(spec.cacheLimit().require().orElse(DEFAULT_LIMIT));
             }
         } catch (RemoteException e) {
-            context.progress("warning: what earlier builds left stays until the next one: " + ErrorText.of(e));
+            context.warnNow(
+                    CLEANUP_INCOMPLETE, "what earlier builds left stays until the next one: " + ErrorText.of(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.swarm.build;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -50,7 +52,9 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
             }
             return new Retained(names, /* isComplete= */ true);
         } catch (RemoteException e) {
-            context.progress("warning: old images are kept, because the services cannot be listed: " + ErrorText.of(e));
+            context.warnNow(
+                    CLEANUP_INCOMPLETE,
+                    "old images are kept, because the services cannot be listed: " + ErrorText.of(e));
             return new Retained(names, /* isComplete= */ false);
         }
     }
@@ -85,8 +89,9 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
                     running = images.isRunning(name);
                 }
                 if (running) {
-                    context.progress(
-                            "warning: " + name.text() + " stays on " + engine.host() + ", where a container runs it");
+                    context.warnNow(
+                            CLEANUP_INCOMPLETE,
+                            name.text() + " stays on " + engine.host() + ", where a container runs it");
                 } else {
                     remove(name);
                 }
@@ -126,7 +131,8 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         try {
             new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeRepository(repository);
         } catch (RemoteException e) {
-            context.progress("warning: local copies of " + repository + " are not removed: " + ErrorText.of(e));
+            context.warnNow(
+                    CLEANUP_INCOMPLETE, "local copies of " + repository + " are not removed: " + ErrorText.of(e));
         }
     }
 }

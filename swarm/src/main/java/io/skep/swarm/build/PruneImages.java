@@ -1,5 +1,7 @@
 package io.skep.swarm.build;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -57,8 +59,9 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
                 node.reader(context).version();
                 new ImagePruner(context, node.api(context)).prune(repository, retained);
             } catch (RemoteException e) {
-                context.progress(
-                        "warning: old images stay on " + node.label() + " until the next rollout: " + ErrorText.of(e));
+                context.warnNow(
+                        CLEANUP_INCOMPLETE,
+                        "old images stay on " + node.label() + " until the next rollout: " + ErrorText.of(e));
             }
         }
     }

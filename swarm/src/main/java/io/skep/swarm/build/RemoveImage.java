@@ -30,7 +30,7 @@ record RemoveImage(Address address, Entries spec) implements ClusterStep {
         String repository = image.repository().orElseThrow();
         for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
             if (context.isSilent(node.host())) {
-                context.progress("note: the image stays on " + node.label() + ", which does not answer");
+                context.note("the image stays on " + node.label() + ", which does not answer");
             } else if (!context.isBeingRemoved(node)) {
                 new ImagePruner(context, HostEngines.api(context, node)).removeRepository(repository);
             }

@@ -78,7 +78,7 @@ public record InitSwarm(
         }
         Optional<Integer> mtu = OverlayMtu.recordedIn(membership.cluster().labels());
         if (mtu.isPresent()) {
-            context.progress("note: overlay networks get the MTU of the link between the nodes, " + mtu.get());
+            context.note("overlay networks get the MTU of the link between the nodes, " + mtu.get());
             DefaultIngress.fit(context, engine, mtu.get());
         }
         return Cluster.outputs(membership, host);

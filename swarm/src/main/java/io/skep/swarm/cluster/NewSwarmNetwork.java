@@ -1,5 +1,7 @@
 package io.skep.swarm.cluster;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -106,10 +108,10 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
         int subnetSize = Math.toIntExact(settings.subnetSize().get());
         Optional<Cidr> pool = FreeAddressPool.avoiding(used, subnetSize);
         if (pool.isEmpty()) {
-            context.progress("warning: " + reason + ", and no other pool is free. Set a subnet on each network");
+            context.warnNow(NETWORK_PROBLEM, reason + ", and no other pool is free. Set a subnet on each network");
             return spec;
         }
-        context.progress("note: " + reason + ", so the swarm gets " + pool.get());
+        context.note(reason + ", so the swarm gets " + pool.get());
         return spec.with("default_addr_pool", Values.texts(List.of(pool.get().toString())))
                 .with("subnet_size", Values.number(subnetSize));
     }
@@ -121,8 +123,10 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
             used.stream()
                     .filter(pool::overlaps)
                     .findFirst()
-                    .ifPresent(range -> context.progress("warning: default_addr_pool " + pool + " overlaps " + range
-                            + ", which a host uses. Tasks on a network with those addresses cannot reach it"));
+                    .ifPresent(range -> context.warnNow(
+                            NETWORK_PROBLEM,
+                            "default_addr_pool " + pool + " overlaps " + range
+                                    + ", which a host uses. Tasks on a network with those addresses cannot reach it"));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.swarm.cluster;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
@@ -112,8 +114,8 @@ public final class SwarmType
                             .asString("")
                             .equals(context.ownership().topology()));
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: the labels of a swarm on " + host.label() + " were not read: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the labels of a swarm on " + host.label() + " were not read: " + ErrorText.of(e));
             return Optional.empty();
         }
     }

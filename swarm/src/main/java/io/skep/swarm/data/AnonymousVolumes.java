@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -132,7 +134,7 @@ public final class AnonymousVolumes implements PlanCheck {
             }
             return paths.orElse(List.of());
         } catch (RemoteException e) {
-            context.progress("warning: the volumes that an image declares were not checked: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the volumes that an image declares were not checked: " + ErrorText.of(e));
             return List.of();
         }
     }

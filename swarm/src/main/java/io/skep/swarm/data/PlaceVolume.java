@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -183,8 +185,8 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                         && !answer.getValue().has("unmarked"))
                 .flatMap(answer -> OldCopy.in(host, answer.getValue()).stream())
                 .max(OldCopy.BY_TIME)
-                .ifPresent(copy -> context.progress("note: volume " + name
-                        + " starts empty. To bring back its old copy, run: " + copy.restoreCommand(name)));
+                .ifPresent(copy -> context.note("volume " + name + " starts empty. To bring back its old copy, run: "
+                        + copy.restoreCommand(name)));
     }
 
     private void requireNoSnapshot(ApplyContext context, BackupSpec backup, List<String> declared)
@@ -206,7 +208,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                             backup.volume(),
                             listing.possiblyRenamed(context.ownership().topology(), backup.volume(), declared),
                             context.now())
-                    .ifPresent(text -> context.progress("warning: " + text));
+                    .ifPresent(text -> context.warnNow(BACKUP_PROBLEM, text));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PlanContext;
@@ -241,10 +243,11 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         try {
             copy.run(context, "close");
             gate.open(List.of(former));
-            context.progress("note: the services of " + former + " can run again");
+            context.note("the services of " + former + " can run again");
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: the services of " + former + " stay down until the next apply: " + ErrorText.of(e));
+            context.warnNow(
+                    WORKLOAD_DISRUPTED,
+                    "the services of " + former + " stay down until the next apply: " + ErrorText.of(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -115,8 +117,8 @@ public final class StrandedCopies implements OrderRule {
                 scope.parallelism(),
                 host -> OnHost.read(context, host, /* measure= */ false))) {
             found.failure()
-                    .ifPresent(failure -> context.progress(
-                            "warning: " + found.host().label() + " was not searched for stranded copies: " + failure));
+                    .ifPresent(failure -> context.warnNow(
+                            CHECK_SKIPPED, found.host().label() + " was not searched for stranded copies: " + failure));
             copies.addAll(found.stranded());
             found.copies().filter(OldCopy::isStranded).forEach(all::add);
         }

@@ -192,13 +192,13 @@ public record VolumeCopy(Address host, String root, String name) {
                         line -> {
                             if (!line.isBlank()) {
                                 messages.add(line);
-                                context.progress(line);
+                                context.relay(line);
                             }
                         });
         requireSuccess(status, messages);
         Answer answer = Answer.of(answers.stream());
         for (String old : answer.all("old")) {
-            context.progress("note: " + host.label() + " keeps its old copy as the volume " + old
+            context.note(host.label() + " keeps its old copy as the volume " + old
                     + ", unless the host is destroyed. To bring it back once the topology with that volume is applied, run: skep volume restore "
                     + name + " -copy="
                     + old);

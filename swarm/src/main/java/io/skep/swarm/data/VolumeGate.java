@@ -230,7 +230,7 @@ final class VolumeGate {
             if (service.mode().isJob()) {
                 continue;
             } else if (!Placement.of(service).isEligible(Managers.execute(context, manager -> manager.node(id)))) {
-                context.progress("note: service " + service.name() + " cannot run on " + host.label()
+                context.note("service " + service.name() + " cannot run on " + host.label()
                         + " as it is, and stays down for now");
                 continue;
             }

@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
@@ -100,7 +102,7 @@ final class VolumeMove {
                 transfer.copyAhead();
             }
             if (start) {
-                ImagePrefetch.pullAll(context, host.node(), awaited).forEach(context::progress);
+                ImagePrefetch.pullAll(context, host.node(), awaited).forEach(context::report);
             }
             switchOver(start, mayRunAtSource);
         } catch (RemoteException failure) {
@@ -172,7 +174,7 @@ final class VolumeMove {
             try {
                 target.erase(context);
             } catch (RemoteException e) {
-                context.progress("warning: an unused copy may be left: " + ErrorText.of(e));
+                context.warnNow(CLEANUP_INCOMPLETE, "an unused copy may be left: " + ErrorText.of(e));
             }
         }
     }
@@ -253,7 +255,7 @@ final class VolumeMove {
             try {
                 old.retire(context);
             } catch (RemoteException e) {
-                context.progress("warning: an old copy keeps its name: " + ErrorText.of(e));
+                context.warnNow(CLEANUP_INCOMPLETE, "an old copy keeps its name: " + ErrorText.of(e));
             }
         }
     }

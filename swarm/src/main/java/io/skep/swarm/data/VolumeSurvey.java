@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -87,8 +89,9 @@ public record VolumeSurvey(
         try {
             return Map.of(host, VolumeCopy.on(context, host, name).measure(context));
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: volume " + name + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED,
+                    "volume " + name + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
             return Map.of();
         }
     }

@@ -1,5 +1,7 @@
 package io.skep.swarm.data;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.failure.NextStep;
@@ -103,7 +105,8 @@ final class VolumeTransfer {
             try {
                 copy.run(context, "close");
             } catch (RemoteException e) {
-                context.progress("warning: a partial copy or a key of the transfer may be left: " + ErrorText.of(e));
+                context.warnNow(
+                        CLEANUP_INCOMPLETE, "a partial copy or a key of the transfer may be left: " + ErrorText.of(e));
             }
         }
     }
@@ -133,7 +136,7 @@ final class VolumeTransfer {
             reason = String.join("", route.all("log")).strip();
         }
         if (!direct) {
-            context.progress("note: the data passes through this machine, because "
+            context.note("the data passes through this machine, because "
                     + source.host().label() + " cannot log in to "
                     + target.host().label() + (reason.isEmpty() ? "" : " (" + reason + ")"));
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.grace;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
@@ -58,8 +60,8 @@ public final class GraceWait {
             context.sleep(Duration.ofMillis(Math.clamp(elapsed / 10, 200, 3_000)));
             live = tasks.run();
         }
-        live.forEach(
-                task -> context.progress("warning: task " + task.name() + " did not stop within its grace period"));
+        live.forEach(task ->
+                context.warnNow(WORKLOAD_DISRUPTED, "task " + task.name() + " did not stop within its grace period"));
     }
 
     /**

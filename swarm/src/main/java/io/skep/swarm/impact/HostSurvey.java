@@ -1,5 +1,7 @@
 package io.skep.swarm.impact;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -67,7 +69,8 @@ final class HostSurvey {
             boolean containersSurviveRestart = contents.liveRestore() && !mayEndLiveRestore(host.engine());
             return HostImpact.of(host, contents, effects, containersSurviveRestart);
         } catch (RemoteException e) {
-            context.progress("warning: the containers on " + host.label() + " were not listed: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the containers on " + host.label() + " were not listed: " + ErrorText.of(e));
             return HostImpact.unread(host);
         }
     }

@@ -1,5 +1,7 @@
 package io.skep.swarm.impact;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
@@ -64,8 +66,9 @@ record HostUsage(
                 networks.addAll(readNetworks(engine, query.networks()));
             }
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED,
+                    "the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
         }
 
         List<Standalone> containers = new ArrayList<>();
@@ -125,7 +128,8 @@ record HostUsage(
                     .filter(listener -> !listener.isDockers() && ports.contains(listener.ports()))
                     .toList();
         } catch (RemoteException | UserError e) {
-            context.progress("warning: the ports in use on " + host.label() + " were not listed: " + e.getMessage());
+            context.warnNow(
+                    CHECK_SKIPPED, "the ports in use on " + host.label() + " were not listed: " + e.getMessage());
             return List.of();
         }
     }

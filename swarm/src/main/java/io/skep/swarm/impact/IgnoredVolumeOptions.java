@@ -1,5 +1,7 @@
 package io.skep.swarm.impact;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
@@ -153,7 +155,7 @@ public final class IgnoredVolumeOptions implements PlanCheck {
         try {
             return new VolumesOfHost(host, SwarmVolume.listAll(HostEngines.reader(context, host)));
         } catch (RemoteException e) {
-            context.progress("warning: the volumes on " + host.label() + " were not listed: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the volumes on " + host.label() + " were not listed: " + ErrorText.of(e));
             return new VolumesOfHost(host, List.of());
         }
     }

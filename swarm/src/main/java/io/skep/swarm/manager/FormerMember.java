@@ -1,5 +1,7 @@
 package io.skep.swarm.manager;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.effect.Effect;
@@ -87,7 +89,9 @@ public final class FormerMember {
                             /* retryable= */ false)
                     .advising(NextStep.manual("Fix the cause, such as a full disk."));
         }
-        context.progress("warning: the previous Raft log of " + node.label() + " is kept as " + path
-                + ". It contains the swarm's keys, so delete it when you no longer need it");
+        context.warnNow(
+                CLEANUP_INCOMPLETE,
+                "the previous Raft log of " + node.label() + " is kept as " + path
+                        + ". It contains the swarm's keys, so delete it when you no longer need it");
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.swarm.network;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -55,7 +57,7 @@ record AttachedContainer(String name, String host, boolean connectedLater) {
         try {
             return HostEngines.reader(context, host).find(ApiPath.to("/containers", id, "json"));
         } catch (RemoteException e) {
-            context.progress("warning: a container on " + host.label() + " was not inspected: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "a container on " + host.label() + " was not inspected: " + ErrorText.of(e));
             return Optional.empty();
         }
     }

@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import static io.skep.plans.network.HostLinks.USUAL_MTU;
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
@@ -65,14 +66,18 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
         Optional<Cidr> subnet = needsSubnet ? freeSubnet(ranges, overlayRanges) : Optional.empty();
         if (existing.isPresent()) {
             if (subnet.isEmpty() || !isLeftOver(existing.get())) {
-                context.progress("warning: the existing " + NAME + " overlaps " + hidden.orElseThrow()
-                        + ", which the host cannot reach in full. `skep doctor` says how to move it");
+                context.warnNow(
+                        NETWORK_PROBLEM,
+                        "the existing " + NAME + " overlaps " + hidden.orElseThrow()
+                                + ", which the host cannot reach in full. `skep doctor` says how to move it");
                 return;
             }
             remove(existing.get());
         } else if (needsSubnet && subnet.isEmpty()) {
-            context.progress("warning: the host's routes and bridges leave no free subnet for " + NAME
-                    + ". Set other default-address-pools in the engine's options");
+            context.warnNow(
+                    NETWORK_PROBLEM,
+                    "the host's routes and bridges leave no free subnet for " + NAME
+                            + ". Set other default-address-pools in the engine's options");
         }
         if (subnet.isPresent() || mtu < USUAL_MTU) {
             create(subnet, mtu);
@@ -81,7 +86,7 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
             String reason = poolsAreFull && hidden.isEmpty()
                     ? "the engine's address pools are used up"
                     : "the host reaches " + conflict.orElseThrow();
-            context.progress("note: " + reason + ", so " + NAME + " gets " + subnet.get()
+            context.note(reason + ", so " + NAME + " gets " + subnet.get()
                     + (existing.isPresent() ? ". It replaces the unused one of an earlier swarm" : ""));
         }
     }
@@ -131,7 +136,7 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
                 .put("Gateway", range.address(BigInteger.ONE)));
         engine.post(ApiPath.to("/networks/create"), OverlayMtu.limit(request, mtu));
         if (mtu < USUAL_MTU) {
-            context.progress("note: " + NAME + " gets the MTU of the host's link, " + mtu);
+            context.note(NAME + " gets the MTU of the host's link, " + mtu);
         }
     }
 

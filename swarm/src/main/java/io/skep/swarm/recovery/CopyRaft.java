@@ -34,7 +34,7 @@ public record CopyRaft(
         String dataRoot = HostEngines.dataRoot(context, host);
         Connection connection = context.connect(host);
         CommandResult result =
-                connection.runDetached(context.stepId(), SwarmDirectory.copy(dataRoot, timestamp), context::progress);
+                connection.runDetached(context.stepId(), SwarmDirectory.copy(dataRoot, timestamp), context::relay);
         RaftCommands.requireSuccess(
                 result,
                 host.label() + ": failed to copy the Raft log to "

@@ -54,7 +54,7 @@ public record PackRaft(
             requireQuorumWithoutNode(Managers.execute(context, EngineApi::nodes));
         }
         CommandResult result =
-                context.connect(host()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
+                context.connect(host()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::relay);
         RaftCommands.requireSuccess(
                 result,
                 address.label() + ": failed to archive the Raft log or to restart the engine. Command output: ");

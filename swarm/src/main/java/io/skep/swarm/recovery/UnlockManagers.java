@@ -59,7 +59,7 @@ public record UnlockManagers(Address address) implements ClusterStep {
         try {
             Optional<EngineError> rejection = Autolock.sendKey(HostEngines.api(context, manager), key);
             if (rejection.isEmpty()) {
-                context.progress("note: " + manager.label() + " has accepted the key");
+                context.note(manager.label() + " has accepted the key");
             }
             return rejection.map(error -> manager.label() + ": the manager rejected the unlock key in "
                     + Autolock.KEY_VARIABLE + " (" + error.engineMessage() + ")");

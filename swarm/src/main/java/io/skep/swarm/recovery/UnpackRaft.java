@@ -61,7 +61,7 @@ public record UnpackRaft(
                     .fit(internalAddress, List.of());
         }
         CommandResult result = connection.runDetached(
-                context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
+                context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::relay);
         RaftCommands.requireSuccess(
                 result,
                 host.label() + ": failed to extract the backup or to start the engine from it. Command output: ");

@@ -96,8 +96,8 @@ public record RemoveContent(Address address) implements ObjectStep {
                     if (!error.engineMessage().contains("in use")) {
                         throw error;
                     } else if (reported.add(version.id())) {
-                        context.progress("note: waiting, because "
-                                + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
+                        context.note(
+                                "waiting, because " + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
                     }
                     throw new RemoteException(ErrorText.of(error), /* retryable= */ true, error);
                 }

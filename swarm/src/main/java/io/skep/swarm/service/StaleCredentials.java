@@ -1,5 +1,7 @@
 package io.skep.swarm.service;
 
+import static io.skep.plans.warning.ProgressWarnings.IMAGE_UNAVAILABLE;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.survey.Survey;
@@ -86,8 +88,9 @@ public record StaleCredentials(Set<Address> services) implements SurveyResults.W
         ImageName image = new ImageName(service.image());
         RegistryAuth auth = Registry.authFor(context, image);
         if (Registry.lookUp(manager, image, auth) instanceof Registry.LookupResult.Unresolved refusal) {
-            context.progress(
-                    "warning: service " + service.name() + " cannot pull its image, and this machine's credentials"
+            context.warnNow(
+                    IMAGE_UNAVAILABLE,
+                    "service " + service.name() + " cannot pull its image, and this machine's credentials"
                             + " do not help (" + refusal.reason() + "). Check the registry, or run `docker login`.");
             return false;
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.volume;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.Command;
@@ -81,8 +83,8 @@ public record TaskFiles(
         try {
             return read(context, host);
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: anonymous volumes were not looked for on " + host.label() + ": " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "anonymous volumes were not looked for on " + host.label() + ": " + ErrorText.of(e));
             return List.of();
         }
     }

@@ -17,6 +17,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ public class FakeSwarmContext implements ApplyContext {
     private final TreeMap<Address, Entries> outputs = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> labeledLines = Collections.synchronizedList(new ArrayList<>());
     private final List<Runnable> pauseActions = new ArrayList<>();
     private final TreeMap<String, RegistryCredentials> registryCredentials = new TreeMap<>();
     private final TreeMap<Address, Entries> plannedSpecs = new TreeMap<>();
@@ -244,9 +246,15 @@ public class FakeSwarmContext implements ApplyContext {
         return "step";
     }
 
+    /** Returns the reported lines as a terminal shows them, with the IDs of the warnings. */
+    public String shownText() {
+        return String.join("\n", labeledLines);
+    }
+
     @Override
-    public void progress(String line) {
-        lines.add(line);
+    public void report(ProgressLine line) {
+        lines.add(line.text());
+        labeledLines.add(line.labeledText());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.swarm.lab;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.swarm.fake.FakeSwarmContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +24,8 @@ final class RealTimeSwarmContext extends FakeSwarmContext {
     }
 
     @Override
-    public void progress(String line) {
-        super.progress(line);
-        System.out.println("  " + line);
+    public void report(ProgressLine line) {
+        super.report(line);
+        System.out.println("  " + line.labeledText());
     }
 }

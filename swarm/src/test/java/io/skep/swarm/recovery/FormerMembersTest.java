@@ -11,8 +11,10 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.fake.FakeSwarmContext;
@@ -66,6 +68,7 @@ class FormerMembersTest {
         fleet.context.run(fleet.joinSteps(Fleet.node("a"), "manager"));
 
         assertThat(id("a")).isNotEqualTo(formerId);
+        ExpectedWarnings.assertRaised(ProgressWarnings.CLEANUP_INCOMPLETE, fleet.context.shownText());
         assertThat(fleet.swarmOf("c").objects("nodes")).hasSize(2);
         assertThat(fleet.engine("c").writes()).doesNotContain("POST /swarm/leave");
     }

@@ -44,6 +44,7 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.cluster.NewUnlockKey;
@@ -394,7 +395,7 @@ public final class ApplyWorkflow {
 
         @Override
         public void progress(String text) {
-            reporter.display().onEvent(new Event.ReadProgress(text));
+            reporter.display().onEvent(new Event.ReadProgress(ProgressLine.activity(text)));
         }
 
         @Override

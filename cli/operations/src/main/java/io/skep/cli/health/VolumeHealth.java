@@ -1,5 +1,7 @@
 package io.skep.cli.health;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.cli.health.outage.NewestSnapshot;
 import io.skep.cli.health.outage.StoredVolume;
 import io.skep.plans.apply.ReadContext;
@@ -102,7 +104,7 @@ public record VolumeHealth(
                     drills = Optional.of(BackupRecord.readDrills(context, host, volume.name()));
                 }
             } catch (RemoteException e) {
-                context.progress("warning: " + e.getMessage());
+                context.warnNow(CHECK_SKIPPED, e.getMessage());
             }
         }
         String zone = spec.map(BackupSpec::timeZone).orElse(Cron.DEFAULT_ZONE);

@@ -7,6 +7,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.rules.InstalledVersions;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class LateWarnings implements LateCheck.Watch {
                         NextStep.skep("plan"));
             }
             if (toldHints.add(hazard.hint())) {
-                context.progress("warning: " + hazard.detail());
+                context.report(ProgressLine.warning(hazard));
             }
         }
     }

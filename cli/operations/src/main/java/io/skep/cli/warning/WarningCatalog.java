@@ -3,6 +3,7 @@ package io.skep.cli.warning;
 import io.skep.drivers.warning.HostWarnings;
 import io.skep.plans.warning.CatalogWarnings;
 import io.skep.plans.warning.PlanWarnings;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.SpellingWarnings;
 import io.skep.plans.warning.TopologyWarnings;
@@ -35,6 +36,7 @@ public final class WarningCatalog {
             Topic.of("Volumes and backups", VolumeWarnings.class),
             Topic.of("Providers and Terraform states", ProviderWarnings.class),
             Topic.of("Commands", CommandWarnings.class),
+            Topic.of("During a refresh or an apply", ProgressWarnings.class),
             Topic.of("Accepting warnings", CatalogWarnings.class));
 
     private WarningCatalog() {}

@@ -42,6 +42,7 @@ import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -427,7 +428,7 @@ public final class SimulationHarness implements AutoCloseable {
                 }
                 messages.add(step.title());
             }
-            case Event.StepProgress(var _, var _, String line) -> messages.add(line);
+            case Event.StepProgress(var _, var _, ProgressLine line) -> messages.add(line.text());
             case Event.StepFailed(var _, var _, String error, var _) -> messages.add(error);
             default -> {}
         }

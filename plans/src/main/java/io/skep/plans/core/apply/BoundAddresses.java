@@ -1,5 +1,7 @@
 package io.skep.plans.core.apply;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.refresh.RefreshView;
@@ -10,6 +12,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +43,8 @@ record BoundAddresses(RefreshView view, JournalWriter journal) {
             view.resourceOutputs().merge(host, outputs);
             journal.enqueue(List.of(new JournalEntry.Done(host + "/look", host, outputs)));
         } else if (observed instanceof Observed.Unreachable unreachable) {
-            view.progress("Warning: " + host + " may have a new address. " + unreachable.reason());
+            String warning = host + " may have a new address. " + unreachable.reason();
+            view.report(ProgressLine.standaloneWarning(CHECK_SKIPPED.of(warning)));
         }
     }
 }

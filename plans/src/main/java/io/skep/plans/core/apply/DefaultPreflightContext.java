@@ -9,6 +9,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import java.util.Optional;
 
 /** The {@link PreflightContext} of one apply, backed by the refresh that precedes it. */
@@ -53,11 +54,9 @@ record DefaultPreflightContext(RefreshView view, Redactor redactor)
         return view.deferredValues().resolveKnown(entries);
     }
 
-    /**
-     * Discards the line: progress belongs to a step, and no step is running yet. A check reports through its findings.
-     */
+    /** Discards the line: progress belongs to a step, and no step is running yet. A check reports through its findings. */
     @Override
-    public void progress(String line) {}
+    public void report(ProgressLine line) {}
 
     @Override
     public Optional<RegistryCredentials> registryCredentials(String server)

@@ -17,6 +17,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -50,7 +51,7 @@ record StepContext(
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return view.context().hosts().connect(host, view.connectionOutputs(host, deferredValues()), this::progress);
+        return view.context().hosts().connect(host, view.connectionOutputs(host, deferredValues()), this::note);
     }
 
     @Override
@@ -74,7 +75,7 @@ record StepContext(
     public String learnHostKey(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return view.context()
                 .hosts()
-                .learnHostKey(host, view.connectionOutputs(host, outputs, deferredValues()), this::progress);
+                .learnHostKey(host, view.connectionOutputs(host, outputs, deferredValues()), this::note);
     }
 
     @Override
@@ -88,11 +89,9 @@ record StepContext(
     }
 
     @Override
-    public void progress(String line) {
-        view.context()
-                .listener()
-                .onEvent(new Event.StepProgress(
-                        plannedStepId, step, view.context().redactor().redact(line)));
+    public void report(ProgressLine line) {
+        ProgressLine redacted = line.withText(view.context().redactor().redact(line.text()));
+        view.context().listener().onEvent(new Event.StepProgress(plannedStepId, step, redacted));
     }
 
     @Override

@@ -188,7 +188,7 @@ final class StepRunner {
             try {
                 return attempt(planned, context);
             } catch (ConvergenceException notConverged) {
-                notConverged.output().forEach(context::progress);
+                notConverged.output().forEach(context::note);
                 throw notConverged;
             } catch (RemoteException e) {
                 if (!e.retryable() || backoff.isExhausted()) {

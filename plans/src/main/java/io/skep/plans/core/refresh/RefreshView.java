@@ -21,6 +21,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -65,7 +66,7 @@ public record RefreshView(
     }
 
     @Override
-    public void progress(String line) {
+    public void report(ProgressLine line) {
         context.listener().onEvent(new Event.ReadProgress(line));
     }
 

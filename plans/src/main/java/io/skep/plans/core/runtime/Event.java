@@ -2,6 +2,7 @@ package io.skep.plans.core.runtime;
 
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
+import io.skep.plans.warning.ProgressLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public sealed interface Event {
     record StepStarted(String id, Step step) implements Event {}
 
     /** A step reported a line of progress. */
-    record StepProgress(String id, Step step, String line) implements Event {}
+    record StepProgress(String id, Step step, ProgressLine line) implements Event {}
 
     /** A step completed successfully. */
     record StepCompleted(String id, Step step, Duration elapsed) implements Event {}
@@ -53,8 +54,8 @@ public sealed interface Event {
     /** The planned change to a resource is complete. {@code symbol} is the symbol of that change. */
     record ChangeCompleted(Address address, String symbol) implements Event {}
 
-    /** A read is taking long, for the reason in {@code line}. */
-    record ReadProgress(String line) implements Event {}
+    /** A read reported why it is taking long, or what it could not do. */
+    record ReadProgress(ProgressLine line) implements Event {}
 
     /** The user requested a stop. The running steps finish, and no new step starts. */
     record Stopping(int runningSteps) implements Event {}

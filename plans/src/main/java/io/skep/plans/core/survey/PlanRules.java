@@ -1,5 +1,7 @@
 package io.skep.plans.core.survey;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
@@ -115,7 +117,7 @@ public record PlanRules(List<OrderRule> ordering, List<Survey<?>> surveys, List<
             return resultOf(survey, survey.reader().read(context, scope));
         } catch (RemoteException e) {
             // Only warn, because the user may need this plan to repair whatever made the survey fail.
-            context.progress("warning: the plan's impact may be incomplete: " + e.getMessage());
+            context.warnNow(CHECK_SKIPPED, "the plan's impact may be incomplete: " + e.getMessage());
             return SurveyResults.NONE;
         }
     }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.cache;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -141,7 +143,9 @@ public final class PackageDelivery {
             }
         } catch (IOException e) {
             host.context()
-                    .progress("warning: cannot use the package cache in " + cache.directory() + ": " + e.getMessage());
+                    .warnNow(
+                            HOST_STEP_INCOMPLETE,
+                            "cannot use the package cache in " + cache.directory() + ": " + e.getMessage());
         } finally {
             DOWNLOADS.remove(key, own);
             own.countDown();

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.daemon;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -71,7 +73,7 @@ public final class ContainerCheck {
                         .replaceFirst("\\.$", ""))
                 .collect(Collectors.joining("; "));
         if (output.exitCode() == INCONCLUSIVE) {
-            host.context().progress("warning: cannot check that " + host.name() + " starts containers: " + reason);
+            host.context().warnNow(CHECK_SKIPPED, "cannot check that " + host.name() + " starts containers: " + reason);
             return Optional.empty();
         }
         if (output.isSuccess()) {

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.daemon;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -211,8 +213,10 @@ public final class EngineDowntime {
         if (!result.isSuccess()) {
             // The engine's own start decides whether the installation works, and that failure can be rolled back.
             host.context()
-                    .progress("warning: containerd did not restart on " + host.name() + ": "
-                            + result.stderr().strip());
+                    .warnNow(
+                            HOST_STEP_INCOMPLETE,
+                            "containerd did not restart on " + host.name() + ": "
+                                    + result.stderr().strip());
         }
     }
 

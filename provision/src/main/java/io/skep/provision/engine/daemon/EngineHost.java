@@ -9,6 +9,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.facts.HostFacts;
@@ -24,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the host's name, for messages
  */
 public record EngineHost(ApplyContext context, Address engine, Connection connection, String name) {
+    private static final String PACKAGE_ACTIVITY =
+            "(Removing|Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing).*";
 
     public static EngineHost of(ApplyContext context, Address engine) throws RemoteException, InterruptedException {
         Address host = engine.host();
@@ -51,10 +54,10 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
 
     /** Runs a package command that outlives the connection. Within one step, each {@code idSuffix} runs only once. */
     public CommandResult runDetached(String idSuffix, Command command) throws RemoteException, InterruptedException {
-        return connection.runDetached(context.stepId() + "-" + idSuffix, command, line -> {
-            if (line.matches(
-                    "(Removing|Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
-                context.progress(line);
+        return connection.runDetached(context.stepId() + "-" + idSuffix, command, output -> {
+            ProgressLine line = ProgressLine.parse(output);
+            if (line.level() == ProgressLine.Level.NOTE || output.matches(PACKAGE_ACTIVITY)) {
+                context.report(line);
             }
         });
     }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.daemon;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -94,7 +96,7 @@ public record StandaloneContainers(EngineHost host) {
         Map<String, List<String>> answers = run(action);
         if (answers.containsKey("started")) {
             host.context()
-                    .progress("note: containers started again on " + host.name() + ": "
+                    .note("containers started again on " + host.name() + ": "
                             + String.join(", ", answers.get("started")));
         }
         for (String name : answers.getOrDefault("gone", List.of())) {
@@ -108,7 +110,7 @@ public record StandaloneContainers(EngineHost host) {
     }
 
     private void warn(String problem) {
-        host.context().progress("warning: after the restart on " + host.name() + ", " + problem);
+        host.context().warnNow(WORKLOAD_DISRUPTED, "after the restart on " + host.name() + ", " + problem);
     }
 
     private Map<String, List<String>> run(String action) throws RemoteException, InterruptedException {

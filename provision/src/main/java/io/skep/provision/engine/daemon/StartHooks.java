@@ -1,5 +1,9 @@
 package io.skep.provision.engine.daemon;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -7,7 +11,6 @@ import io.skep.plans.remote.Scripts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * The drop-in that fits each start of the engine into its host: the engine waits for the disk of its data root, the host's own bridges
@@ -61,17 +64,18 @@ public final class StartHooks {
     private static void report(EngineHost host, CommandResult result) throws RemoteException {
         String output = EngineFiles.requireSuccess(result).stdout();
         Map<String, List<String>> answers = Scripts.answers(output.lines());
-        Consumer<String> progress = host.context()::progress;
+        ApplyContext context = host.context();
         for (String bridge : answers.getOrDefault("opened", List.of())) {
-            progress.accept("note: Docker makes the firewall see bridged traffic, so a rule now lets " + bridge
-                    + " pass its own");
+            context.note(
+                    "Docker makes the firewall see bridged traffic, so a rule now lets " + bridge + " pass its own");
         }
         for (String what : answers.getOrDefault("failed", List.of())) {
-            progress.accept("warning: " + host.name() + ": " + what + ": "
-                    + result.stderr().strip());
+            context.warnNow(
+                    HOST_STEP_INCOMPLETE,
+                    host.name() + ": " + what + ": " + result.stderr().strip());
         }
         Forwarding.threat(output)
                 .ifPresent(threat ->
-                        progress.accept("warning: " + host.name() + ": " + threat + ". " + Forwarding.REMEDY));
+                        context.warnNow(NETWORK_PROBLEM, host.name() + ": " + threat + ". " + Forwarding.REMEDY));
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.rules;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.concurrent.FanOut;
@@ -162,8 +164,9 @@ public final class InstalledVersions {
         try {
             return EngineStatus.read(context.connectReadOnly(engine.host())).containerdVersion();
         } catch (RemoteException e) {
-            context.progress(
-                    "warning: the version of containerd on " + engine.label() + " was not checked: " + e.getMessage());
+            context.warnNow(
+                    CHECK_SKIPPED,
+                    "the version of containerd on " + engine.label() + " was not checked: " + e.getMessage());
             return "";
         }
     }

@@ -76,7 +76,7 @@ public final class RuntimeUpgrade {
                     "upgrade-" + offer.name().replace('.', '-'),
                     isContainerd(offer) ? EngineService.withoutRestart(upgrade) : upgrade);
             if (result.isSuccess()) {
-                host.context().progress("note: " + offer.name() + " is now " + version.get());
+                host.context().note(offer.name() + " is now " + version.get());
             } else {
                 host.context()
                         .warn(EngineWarnings.RUNTIME_NOT_UPGRADED.about(

@@ -1,5 +1,8 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.network.BridgeRanges;
 import io.skep.plans.network.LocalPools;
@@ -8,7 +11,6 @@ import io.skep.provision.engine.daemon.LogLimit;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
@@ -32,10 +34,10 @@ public final class InitialRanges {
      * Returns the first {@code daemon.json} with pools that are free. It is unchanged if the pools are already set,
      * or if the engine will do no harm by itself.
      *
-     * @param progress is told the choice
+     * @param context reports the choice
      */
     public static ObjectNode addTo(
-            ObjectNode file, List<HostSetup.Flag> flags, BridgeRanges ranges, Consumer<String> progress) {
+            ObjectNode file, List<HostSetup.Flag> flags, BridgeRanges ranges, ReadContext context) {
         Optional<Cidr> conflict = ranges.conflictWith(LocalPools.DOCKER_DEFAULT);
         if (conflict.isEmpty() || isSet(POOLS, file, flags)) {
             return file;
@@ -43,8 +45,9 @@ public final class InitialRanges {
         String reason = "Docker's default ranges overlap " + conflict.get() + ", which the host reaches";
         LocalPools free = ranges.freePools();
         if (free.isEmpty()) {
-            progress.accept(
-                    "warning: " + reason + ", and no other range is free. Set " + POOLS + " in the engine's options");
+            context.warnNow(
+                    NETWORK_PROBLEM,
+                    reason + ", and no other range is free. Set " + POOLS + " in the engine's options");
             return file;
         }
         ObjectNode result = file.deepCopy();
@@ -52,14 +55,14 @@ public final class InitialRanges {
         free.pools()
                 .forEach(pool ->
                         pools.addObject().put("base", pool.base().toString()).put("size", pool.size()));
-        progress.accept("note: " + reason + ", so " + POOLS + " is set to "
+        context.note(reason + ", so " + POOLS + " is set to "
                 + free.bases().stream().map(Cidr::toString).collect(Collectors.joining(", ")));
         // Under an on-link route such as a VPN's 128.0.0.0/1, the engine finds no subnet in any pool, and does not
         // start.
         if (free.without(ranges.onLink()).isEmpty() && BRIDGE_KEYS.stream().noneMatch(key -> isSet(key, file, flags))) {
             Cidr subnet = free.subnets().findFirst().orElseThrow();
             result.put(BRIDGE_ADDRESS, subnet.address(BigInteger.ONE) + "/" + subnet.prefixLength());
-            progress.accept("note: docker0 gets " + subnet);
+            context.note("docker0 gets " + subnet);
         }
         return result;
     }

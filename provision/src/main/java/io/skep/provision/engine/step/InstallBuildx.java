@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -73,7 +75,7 @@ public record InstallBuildx(Address address, Address host) implements Step.Harml
                 break;
             }
         }
-        context.progress("warning: " + builder.name() + " has only Docker's legacy builder, because " + reason);
+        context.warnNow(HOST_STEP_INCOMPLETE, builder.name() + " has only Docker's legacy builder, because " + reason);
         return Entries.NONE;
     }
 }

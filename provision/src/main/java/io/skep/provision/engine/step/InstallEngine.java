@@ -244,7 +244,7 @@ public record InstallEngine(
         EngineFiles files = host.desiredFiles(current, initialSpec, Entries.NONE, renewCertificate);
         HostLinks links = snapshot.links();
         BridgeRanges ranges = BridgeRanges.of(links, host.context());
-        ObjectNode settings = InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context()::progress);
+        ObjectNode settings = InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context());
         host.write(files.withDaemonJson(ImageStore.chooseForEmptyRoot(host, desired, settings, flags)), current);
         if (links.hasBridgedLink()) {
             // The first start may already make the firewall see bridged traffic.

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -90,7 +92,7 @@ public record PatchSystem(
     private static Entries patch(EngineHost host, EngineSpec desired, EngineDowntime downtime)
             throws RemoteException, InterruptedException {
         if (upgradePackages(host, desired, downtime)) {
-            host.context().progress("note: rebooting " + host.name());
+            host.context().note("rebooting " + host.name());
             downtime.begin();
             host.connection().expectReboot();
             EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));
@@ -132,10 +134,12 @@ public record PatchSystem(
         CommandResult need = host.connection().query(SystemPatches.REBOOT_REQUIRED);
         List<String> outdated = need.stdout().lines().toList();
         if (!outdated.isEmpty()) {
-            host.context().progress("note: these services run replaced code: " + String.join(", ", outdated));
+            host.context().note("these services run replaced code: " + String.join(", ", outdated));
         }
         if (need.isSuccess() && desired.reboot().get() == EngineSpec.Reboot.NEVER) {
-            host.context().progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
+            host.context()
+                    .warnNow(
+                            HOST_STEP_INCOMPLETE, host.name() + " keeps running the old software until it is rebooted");
             return false;
         }
         return need.isSuccess();

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -30,8 +32,10 @@ public record RecordContainers(Address address) implements StepOnHost, Step.Harm
         try {
             StandaloneContainers.recordOn(EngineHost.of(context, address.engine()));
         } catch (RemoteException e) {
-            context.progress("warning: containers on " + address.label()
-                    + " that have no restart policy will stay stopped: " + e.getMessage());
+            context.warnNow(
+                    WORKLOAD_DISRUPTED,
+                    "containers on " + address.label() + " that have no restart policy will stay stopped: "
+                            + e.getMessage());
         }
         return Entries.NONE;
     }

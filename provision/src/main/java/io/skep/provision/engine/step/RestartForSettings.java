@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
@@ -110,8 +112,10 @@ public record RestartForSettings(Address address, Address host, Entries engine, 
                     machine.name() + " is already in a swarm, so the next apply will restart it in rolling order."));
             return Request.NONE;
         } else if (reboots && showsOnlyEngineRestart(context)) {
-            context.progress("warning: an earlier setting still waits for a reboot of " + machine.name()
-                    + ", which this plan did not show. Run `skep restart " + host.label() + "`");
+            context.warnNow(
+                    HOST_STEP_INCOMPLETE,
+                    "an earlier setting still waits for a reboot of " + machine.name()
+                            + ", which this plan did not show. Run `skep restart " + host.label() + "`");
             return Request.RESTART;
         }
         return reboots ? Request.REBOOT : Request.RESTART;
@@ -129,7 +133,7 @@ public record RestartForSettings(Address address, Address host, Entries engine, 
         Connection connection = machine.connection();
         if (reboots) {
             downtime.begin();
-            context.progress("note: rebooting " + machine.name());
+            context.note("rebooting " + machine.name());
             connection.expectReboot();
             EngineFiles.requireSuccess(connection.run(SystemPatches.REBOOT));
             if (address.is(Kinds.ENGINE)) {

@@ -152,7 +152,7 @@ final class SharedRestart {
     }
 
     private Optional<String> reboot() throws RemoteException, InterruptedException {
-        host.context().progress("note: rebooting " + host.name());
+        host.context().note("rebooting " + host.name());
         downtime.begin();
         host.connection().expectReboot();
         EngineFiles.requireSuccess(host.connection().run(SystemPatches.REBOOT));

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -107,7 +109,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
             }
             if (!after.equals(before)) {
                 activate(host, status, downtime, before, after)
-                        .ifPresent(problem -> host.context().progress("warning: " + problem));
+                        .ifPresent(problem -> host.context().warnNow(HOST_STEP_INCOMPLETE, problem));
             }
         }
         return Entries.NONE;

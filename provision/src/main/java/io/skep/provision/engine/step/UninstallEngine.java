@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import static io.skep.plans.warning.ProgressWarnings.HOST_STEP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -44,8 +46,9 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
         EngineStatus status = host.readStatus();
         if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
                 || hasEngineFromAnotherSource(host, status, installer)) {
-            context.progress(
-                    "warning: the engine on " + host.name()
+            context.warnNow(
+                    HOST_STEP_INCOMPLETE,
+                    "the engine on " + host.name()
                             + " was not uninstalled, because it did not come from the packages or archive that its block names");
             return Entries.NONE;
         }
@@ -60,7 +63,7 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
                             + PackageScript.summarizeErrors(result.stdout()),
                     /* retryable= */ false);
         }
-        context.progress("note: " + remains);
+        context.note(remains);
         return Entries.NONE;
     }
 

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -216,6 +218,7 @@ class UntidyHostTest {
 
         assertThat(context.progressLines())
                 .contains("warning: cannot check that alpha starts containers: the host has no tar");
+        ExpectedWarnings.assertRaised(ProgressWarnings.CHECK_SKIPPED, context.shownText());
     }
 
     @Test

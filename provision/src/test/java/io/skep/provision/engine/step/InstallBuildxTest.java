@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHost;
 import io.skep.provision.fake.FakeHostContext;
@@ -45,8 +47,8 @@ class InstallBuildxTest {
             return new CommandResult(0, "", "");
         });
 
-        assertThat(run()).isEmpty();
-        assertThat(run()).isEmpty();
+        assertThat(run().progressLines()).isEmpty();
+        assertThat(run().progressLines()).isEmpty();
 
         assertThat(host.changes()).singleElement().asString().containsPattern(Pattern.quote(installation) + "\\s");
     }
@@ -56,7 +58,10 @@ class InstallBuildxTest {
         host.stub("docker.io", 0, "").stub(InstallBuildx.HAS_BUILDKIT, 1, "");
         host.stub("buildx", 100, "E: Unable to locate package docker-buildx\n");
 
-        assertThat(run().getLast())
+        FakeHostContext context = run();
+
+        ExpectedWarnings.assertRaised(ProgressWarnings.HOST_STEP_INCOMPLETE, context.shownText());
+        assertThat(context.progressLines().getLast())
                 .startsWith("warning: alpha has only Docker's legacy builder")
                 .endsWith("E: Unable to locate package docker-buildx");
     }
@@ -69,9 +74,9 @@ class InstallBuildxTest {
         }
     }
 
-    private List<String> run() throws Exception {
+    private FakeHostContext run() throws Exception {
         FakeHostContext context = new FakeHostContext(directory).withHost("alpha", host);
         InstallBuildx.before(IMAGE, HOST, Entries.NONE).getFirst().run(context);
-        return context.progressLines();
+        return context;
     }
 }

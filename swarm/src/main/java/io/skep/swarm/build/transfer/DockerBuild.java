@@ -83,7 +83,7 @@ public record DockerBuild(
             Consumer<String> onLine = line -> {
                 if (!line.isBlank()) {
                     output.add(line);
-                    context.progress(line);
+                    context.relay(line);
                 }
             };
             Command command = Command.mutating("sh", "-e")

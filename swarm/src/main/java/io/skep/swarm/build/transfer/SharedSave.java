@@ -1,5 +1,7 @@
 package io.skep.swarm.build.transfer;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
@@ -78,7 +80,7 @@ final class SharedSave implements AutoCloseable {
         try {
             removeFiles();
         } catch (RemoteException e) {
-            context.progress("warning: temporary files stay: " + ErrorText.of(e));
+            context.warnNow(CLEANUP_INCOMPLETE, "temporary files stay: " + ErrorText.of(e));
         }
         directory = WorkDirectory.create(context, source, "save", name);
         return directory;

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -82,11 +84,13 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             awaitRecovery(context, id, advice);
         }
         if (hadOverlayConnectivity(context)) {
-            context.progress(
-                    awaitOverlay(context)
-                            ? "note: overlay traffic flows to and from " + address.label()
-                            : "warning: no other node currently responds to " + address.label()
-                                    + " over the overlay network");
+            if (awaitOverlay(context)) {
+                context.note("overlay traffic flows to and from " + address.label());
+            } else {
+                context.warnNow(
+                        NETWORK_PROBLEM,
+                        "no other node currently responds to " + address.label() + " over the overlay network");
+            }
         }
         return PreDrainSnapshot.cleared();
     }

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanContext;
@@ -68,8 +70,9 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         }
         if (nodes.size() == 1) {
             // If skep were stopped after a drain, every service would stay down until the next apply.
-            context.progress("warning: " + address.label()
-                    + " is the only node, so it is not drained. Its tasks stop with its engine");
+            context.warnNow(
+                    WORKLOAD_DISRUPTED,
+                    address.label() + " is the only node, so it is not drained. Its tasks stop with its engine");
             GracePeriods.stopSlowTasks(context, address, id);
             return Entries.NONE;
         }
@@ -82,8 +85,10 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .evacuate(context, id, PreDrainSnapshot.required(context, address))
-                .forEach(service -> context.progress("warning: service " + service.describe() + " until "
-                        + address.label() + " is back, because no other node can run its tasks"));
+                .forEach(service -> context.warnNow(
+                        WORKLOAD_DISRUPTED,
+                        "service " + service.describe() + " until " + address.label()
+                                + " is back, because no other node can run its tasks"));
         GracePeriods.finishDrain(context, address, id);
         if (entry.get().isManager()) {
             // Check again, because another manager may have become unreachable during the drain.
@@ -117,6 +122,6 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         FanOut.map(
                         List.copyOf(servicesByNode.entrySet()),
                         entry -> ImagePrefetch.pullAll(context, entry.getKey(), entry.getValue()))
-                .forEach(warnings -> warnings.forEach(context::progress));
+                .forEach(warnings -> warnings.forEach(context::report));
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
@@ -85,8 +87,8 @@ public record DrainManually(
                             + TaskEvacuation.LOSS_ADVICE,
                     TaskEvacuation.REFUSED);
         }
-        losses.forEach(loss ->
-                context.progress("warning: " + loss + ". Run `docker service update --force` to start them again"));
+        losses.forEach(loss -> context.warnNow(
+                WORKLOAD_DISRUPTED, loss + ". Run `docker service update --force` to start them again"));
         DrainReason reason = onUnschedulable.equals(ACCEPTED) ? DrainReason.FORCED : DrainReason.DRAIN;
         List<ReplicaStatus> unschedulable = new TaskEvacuation(address, surge, reason).evacuate(context, id, snapshot);
         if (!unschedulable.isEmpty() && onUnschedulable.equals(REFUSED)) {
@@ -100,8 +102,8 @@ public record DrainManually(
                             + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
                     TaskEvacuation.REFUSED);
         }
-        unschedulable.forEach(service -> context.progress(
-                "warning: service " + service.describe() + " while " + address.label() + " is drained"));
+        unschedulable.forEach(service -> context.warnNow(
+                WORKLOAD_DISRUPTED, "service " + service.describe() + " while " + address.label() + " is drained"));
         if (command.equals(DRAIN)) {
             GracePeriods.awaitDrain(context, address, id);
         } else {

@@ -5,6 +5,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.warning.ProgressLine;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
@@ -28,9 +30,9 @@ public final class ImagePrefetch {
      * Pulls each image that the node does not have yet, and returns a warning for each failure. A failure is not an
      * error, because the swarm may hold registry credentials that skep does not have.
      */
-    public static List<String> pullAll(ApplyContext context, Address node, List<SwarmService> services)
+    public static List<ProgressLine> pullAll(ApplyContext context, Address node, List<SwarmService> services)
             throws InterruptedException {
-        List<String> warnings = new ArrayList<>();
+        List<ProgressLine> warnings = new ArrayList<>();
         try {
             EngineApi engine = HostEngines.api(context, node);
             Set<ImageName> seen = new HashSet<>();
@@ -43,15 +45,19 @@ public final class ImagePrefetch {
                     try {
                         engine.pull(image.text(), auth(context, service, image));
                     } catch (RemoteException e) {
-                        warnings.add("warning: the image of service " + service.name() + " was not pulled in advance: "
-                                + ErrorText.of(e));
+                        warnings.add(warning("the image of service " + service.name() + " was not pulled", e));
                     }
                 }
             }
         } catch (RemoteException e) {
-            warnings.add("warning: no images were pulled on " + node.label() + " in advance: " + ErrorText.of(e));
+            warnings.add(warning("no images were pulled on " + node.label(), e));
         }
         return warnings;
+    }
+
+    private static ProgressLine warning(String what, RemoteException cause) {
+        return ProgressLine.warning(
+                ProgressWarnings.IMAGE_UNAVAILABLE.of(what + " in advance: " + ErrorText.of(cause)));
     }
 
     /** Pulls an image that skep itself is about to run, unless the node has it. */

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -60,8 +62,9 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
         List<ReplicaStatus> services = Managers.execute(context, manager -> ReplicaStatus.of(manager, context));
         services.stream()
                 .filter(ReplicaStatus::isDegraded)
-                .forEach(service -> context.progress(
-                        "warning: service " + service.describe() + " even before " + address.label() + " is drained"));
+                .forEach(service -> context.warnNow(
+                        WORKLOAD_DISRUPTED,
+                        "service " + service.describe() + " even before " + address.label() + " is drained"));
         List<SwarmTask> tasks =
                 Managers.execute(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
         return PreDrainSnapshot.of(
@@ -88,9 +91,10 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
             if (ACTIVE_DESIRED_STATES.contains(task.desiredState()) && !task.isRunning()) {
                 String serviceId = task.serviceId();
                 if (serviceIds.add(serviceId)) {
-                    context.progress(
-                            "warning: a task of " + describeService(context, serviceId) + " on " + address.label()
-                                    + " is " + ReplicaStatus.describeTask(task) + " even before the node is drained");
+                    context.warnNow(
+                            WORKLOAD_DISRUPTED,
+                            "a task of " + describeService(context, serviceId) + " on " + address.label() + " is "
+                                    + ReplicaStatus.describeTask(task) + " even before the node is drained");
                 }
             }
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -144,8 +146,10 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                     && service.runningElsewhere(nodeId) < snapshot.requiredTasks(service)) {
                 throw noCapacityError(service);
             }
-            context.progress("warning: service " + service.name() + " may run fewer than " + service.replicas()
-                    + " tasks, because the other nodes cannot take those of all nodes that are drained at once");
+            context.warnNow(
+                    WORKLOAD_DISRUPTED,
+                    "service " + service.name() + " may run fewer than " + service.replicas()
+                            + " tasks, because the other nodes cannot take those of all nodes that are drained at once");
         }
     }
 

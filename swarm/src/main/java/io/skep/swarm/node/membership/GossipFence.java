@@ -1,5 +1,7 @@
 package io.skep.swarm.node.membership;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.Command;
@@ -104,7 +106,7 @@ final class GossipFence {
     void liftForJoin() throws RemoteException, InterruptedException {
         if (Managers.execute(context, EngineApi::nodes).stream()
                 .anyMatch(node -> droppedBy(node).contains(ip))) {
-            context.progress("note: waiting " + HALF_OPEN_LIFETIME.toSeconds() + " seconds for the old gossip of " + ip
+            context.note("waiting " + HALF_OPEN_LIFETIME.toSeconds() + " seconds for the old gossip of " + ip
                     + " to expire");
             context.sleep(HALF_OPEN_LIFETIME);
             lift();
@@ -122,8 +124,10 @@ final class GossipFence {
                 removeRule(host.get());
                 editLabels(node, labels -> labels.remove(LABEL_PREFIX + ip));
             } else {
-                context.progress("warning: " + NodeOutputs.nameOf(context, node)
-                        + " does not answer, so it drops the gossip of " + ip + " until it reboots");
+                context.warnNow(
+                        NETWORK_PROBLEM,
+                        NodeOutputs.nameOf(context, node) + " does not answer, so it drops the gossip of " + ip
+                                + " until it reboots");
             }
         }
     }
@@ -170,8 +174,10 @@ final class GossipFence {
         Connection connection = context.connect(host);
         if (!hasRule(connection)
                 && !connection.run(Command.mutating(words("-I"))).isSuccess()) {
-            context.progress("warning: iptables on " + host.label() + " cannot drop the gossip of " + ip
-                    + ". Power that machine off, or services may reach its old tasks when it reconnects");
+            context.warnNow(
+                    NETWORK_PROBLEM,
+                    "iptables on " + host.label() + " cannot drop the gossip of " + ip
+                            + ". Power that machine off, or services may reach its old tasks when it reconnects");
         }
     }
 

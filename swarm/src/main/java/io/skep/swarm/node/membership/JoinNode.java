@@ -1,5 +1,7 @@
 package io.skep.swarm.node.membership;
 
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -188,7 +190,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         if (NetworkFit.isInDoubt(swarm, network, overlayAddress)) {
             Managers.execute(context, manager -> NetworkFit.read(manager, swarm))
                     .check(engine, network, overlayAddress)
-                    .forEach(misfit -> context.progress("warning: " + misfit.description() + ". " + misfit.repair()));
+                    .forEach(misfit -> context.warnNow(NETWORK_PROBLEM, misfit.description() + ". " + misfit.repair()));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -90,14 +93,17 @@ final class ConnectivityCheck {
         for (Address host : hosts) {
             try {
                 if (!hasIpvs(context, host)) {
-                    context.progress("warning: service " + name + " has a virtual IP on its network, but the kernel of "
-                            + host.label()
-                            + " has no ip_vs. The service name resolves, but connections fail."
-                            + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
+                    context.warnNow(
+                            NETWORK_PROBLEM,
+                            "service " + name + " has a virtual IP on its network, but the kernel of "
+                                    + host.label()
+                                    + " has no ip_vs. The service name resolves, but connections fail."
+                                    + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
                     return;
                 }
             } catch (RemoteException e) {
-                context.progress("warning: could not check whether " + host.label() + " has ip_vs: " + ErrorText.of(e));
+                context.warnNow(
+                        CHECK_SKIPPED, "could not check whether " + host.label() + " has ip_vs: " + ErrorText.of(e));
             }
         }
     }
@@ -113,15 +119,19 @@ final class ConnectivityCheck {
         try {
             while (!connects(context.connectReadOnly(host), address.get(), published.get())) {
                 if (!backoff.awaitNext()) {
-                    context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
-                            + " does not respond on " + host.label()
-                            + ". " + advice);
+                    context.warnNow(
+                            NETWORK_PROBLEM,
+                            "service " + name + " converged, but port " + formatPublishedPort(port)
+                                    + " does not respond on " + host.label()
+                                    + ". " + advice);
                     return;
                 }
             }
         } catch (RemoteException e) {
-            context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
-                    + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED,
+                    "could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
+                            + ErrorText.of(e));
         }
     }
 

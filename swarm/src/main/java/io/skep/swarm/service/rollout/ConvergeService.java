@@ -1,5 +1,8 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
@@ -102,7 +105,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount).toStep();
             });
         } catch (RemoteException e) {
-            context.progress("warning: the tasks of " + dockerName() + " could not be read: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + ErrorText.of(e));
             return NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now. To get the last good"
                     + " release back, undo the changes to the service.");
         }
@@ -139,7 +142,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             }
             switch (monitor.evaluate(snapshot, context.now())) {
                 case RolloutStatus.Converged() -> {
-                    monitor.crashWarning().ifPresent(crashes -> context.progress("warning: " + crashes));
+                    monitor.crashWarning().ifPresent(crashes -> context.warnNow(WORKLOAD_DISRUPTED, crashes));
                     inFirstRun.ifPresent(service -> FirstRun.noteStillRunning(context, service));
                     warnOfNoNode(context, desired, snapshot);
                     new ImageVolumeCheck(context, address, desired).run(snapshot);
@@ -173,8 +176,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         if (desired.mode().isGlobal()
                 && snapshot.desiredCount() == 0
                 && snapshot.tasks().isEmpty()) {
-            context.progress("warning: service " + dockerName() + " runs nowhere, because no active node meets its"
-                    + " constraints and platforms. Run: skep plan");
+            context.warnNow(
+                    WORKLOAD_DISRUPTED,
+                    "service " + dockerName() + " runs nowhere, because no active node meets its"
+                            + " constraints and platforms. Run: skep plan");
         }
     }
 

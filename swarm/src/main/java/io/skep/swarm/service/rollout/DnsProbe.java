@@ -1,5 +1,8 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -48,34 +51,41 @@ final class DnsProbe {
             Optional<Address> host =
                     NodeOutputs.answeringNodeWithId(context, task.nodeId()).map(Address::host);
             if (host.isPresent() && task.pid() > 0) {
-                context.progress(probe(context, name, task.pid(), host.get()));
+                probe(context, name, task.pid(), host.get());
                 return;
             }
         }
     }
 
-    private static String probe(ApplyContext context, String name, long pid, Address host) throws InterruptedException {
+    private static void probe(ApplyContext context, String name, long pid, Address host) throws InterruptedException {
         String hostName = host.label();
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
             while (true) {
                 CommandResult output = context.connectReadOnly(host).query(command(pid, name));
                 if (ConnectivityCheck.lacksBash(output)) {
-                    return "note: the name " + name + " was not looked up in its task, because " + hostName
-                            + " has no Bash";
+                    context.note("the name " + name + " was not looked up in its task, because " + hostName
+                            + " has no Bash");
+                    return;
                 }
                 Optional<DnsReply> reply = parseReply(output.stdout());
                 if (reply.isPresent() && reply.get().answerCount() > 0) {
-                    return "the name " + name + " resolves in its task on " + hostName;
+                    context.progress("the name " + name + " resolves in its task on " + hostName);
+                    return;
                 }
                 if (!backoff.awaitNext()) {
-                    return "warning: service " + name + " is running, but its name does not resolve in its task on "
-                            + hostName + ": " + describeFailure(name, output, reply)
-                            + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
+                    context.warnNow(
+                            NETWORK_PROBLEM,
+                            "service " + name + " is running, but its name does not resolve in its task on "
+                                    + hostName + ": " + describeFailure(name, output, reply)
+                                    + ". As a workaround, publish a port with mode = \"host\" and use the host's address");
+                    return;
                 }
             }
         } catch (RemoteException e) {
-            return "warning: could not check DNS resolution of " + name + " on " + hostName + ": " + ErrorText.of(e);
+            context.warnNow(
+                    CHECK_SKIPPED,
+                    "could not check DNS resolution of " + name + " on " + hostName + ": " + ErrorText.of(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -42,7 +44,7 @@ public final class FirstRun {
     /** Names what will happen to a command that takes longer than apply watches it. */
     static void noteStillRunning(ApplyContext context, SwarmService service) {
         if (service.template().restartCondition().equals("any")) {
-            context.progress("note: " + service.name() + " keeps running, so Swarm restarts it whenever it exits."
+            context.note(service.name() + " keeps running, so Swarm restarts it whenever it exits."
                     + " If it should run once, give it restart: \"no\"");
         }
     }
@@ -50,13 +52,13 @@ public final class FirstRun {
     /** Scales the service to zero. That deletes the task's logs, so their end is printed. */
     static void complete(ApplyContext context, SwarmService service, SwarmTask task)
             throws RemoteException, InterruptedException {
-        context.progress(
-                "note: " + service.name() + " exited with status 0, and runs again when its definition changes");
+        context.note(service.name() + " exited with status 0, and runs again when its definition changes");
         try {
             Managers.executeOnce(context, manager -> TaskOutput.tail(manager, service, task.id()))
-                    .forEach(line -> context.progress("note: | " + line));
+                    .forEach(line -> context.note("| " + line));
         } catch (RemoteException failure) {
-            context.progress("warning: the logs of " + service.name() + " could not be read: " + ErrorText.of(failure));
+            context.warnNow(
+                    CHECK_SKIPPED, "the logs of " + service.name() + " could not be read: " + ErrorText.of(failure));
         }
         scaleToZero(context, service);
     }

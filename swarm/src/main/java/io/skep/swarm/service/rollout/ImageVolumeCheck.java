@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -56,7 +58,7 @@ record ImageVolumeCheck(ApplyContext context, Address address, ServiceSpec desir
             }
             paths.forEach(path -> context.warn(ImageVolumes.warning(address, address.toString(), desired, path)));
         } catch (RemoteException e) {
-            context.progress("warning: the volumes that the image declares were not checked: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the volumes that the image declares were not checked: " + ErrorText.of(e));
         }
     }
 

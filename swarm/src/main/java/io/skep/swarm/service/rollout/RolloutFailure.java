@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -35,8 +37,8 @@ public final class RolloutFailure {
 
     static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
             throws InterruptedException {
-        List<String> output;
         String reason = status.reason();
+        String logsHint = ". For the full logs, run: skep logs " + name;
         try {
             if (status.outcome().equals("paused") || status.outcome().equals("rolled-back")) {
                 // The swarm may have given up on the update before any poll saw the task that made it do so.
@@ -45,12 +47,12 @@ public final class RolloutFailure {
                         .map(error -> ". The last task that failed: " + error)
                         .orElse("");
             }
-            output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
+            List<String> output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
+            return new ConvergenceException(output.isEmpty() ? reason : reason + logsHint, status.outcome(), output);
         } catch (RemoteException failure) {
-            output = List.of("warning: the logs of " + name + " could not be read: " + ErrorText.of(failure));
+            context.warnNow(CHECK_SKIPPED, "the logs of " + name + " could not be read: " + ErrorText.of(failure));
+            return new ConvergenceException(reason + logsHint, status.outcome());
         }
-        String hint = output.isEmpty() ? "" : ". For the full logs, run: skep logs " + name;
-        return new ConvergenceException(reason + hint, status.outcome(), output);
     }
 
     /**
@@ -107,10 +109,10 @@ public final class RolloutFailure {
                 TaskOutput.tail(manager, service.orElseThrow(), failed.get().id());
         List<String> output = new ArrayList<>();
         if (failed.get().isComplete()) {
-            output.add("note: a task of " + name + " " + CLEAN_EXIT);
+            output.add("a task of " + name + " " + CLEAN_EXIT);
         }
-        output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
-        lines.forEach(line -> output.add("note: | " + line));
+        output.add("the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
+        lines.forEach(line -> output.add("| " + line));
         return output;
     }
 

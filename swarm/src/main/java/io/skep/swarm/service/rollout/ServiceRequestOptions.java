@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import static io.skep.plans.warning.ProgressWarnings.IMAGE_UNAVAILABLE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.failure.NextStep;
@@ -75,8 +77,11 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                     throw new RemoteException(address + ": " + missing.problem(reason), /* retryable= */ false)
                             .advising(NextStep.manual(missing.remedy()));
                 }
-                context.progress("warning: image " + image.text()
-                        + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
+                context.warnNow(
+                        IMAGE_UNAVAILABLE,
+                        "image " + image.text()
+                                + " could not be resolved to a digest, so the nodes must already have it (" + reason
+                                + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
         };
@@ -100,7 +105,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         if (problem.isError()) {
             throw new RemoteException(text, /* retryable= */ false).advising(NextStep.manual(hint));
         }
-        context.progress("warning: " + text + " " + hint);
+        context.warnNow(IMAGE_UNAVAILABLE, text + " " + hint);
     }
 
     private static boolean usesPreloaded(ApplyContext context, ServiceSpec service, ImageName image) {
@@ -112,7 +117,8 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         try {
             return Registry.authFor(context, image);
         } catch (RemoteException e) {
-            context.progress("warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
+            context.warnNow(
+                    IMAGE_UNAVAILABLE, "no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
             return RegistryAuth.NONE;
         }
     }

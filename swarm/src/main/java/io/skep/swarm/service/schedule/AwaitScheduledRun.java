@@ -1,5 +1,7 @@
 package io.skep.swarm.service.schedule;
 
+import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -44,8 +46,9 @@ public record AwaitScheduledRun(Address address, Entries spec) implements Object
                 ServiceSpec.of(context.resolve(spec)).progressTimeout().get(), Duration.ofSeconds(1));
         while (Managers.execute(context, this::isRunning)) {
             if (!backoff.awaitNext()) {
-                context.progress("warning: the update stops the run of " + dockerName()
-                        + ", which has outlasted the service's wait");
+                context.warnNow(
+                        WORKLOAD_DISRUPTED,
+                        "the update stops the run of " + dockerName() + ", which has outlasted the service's wait");
                 break;
             }
         }

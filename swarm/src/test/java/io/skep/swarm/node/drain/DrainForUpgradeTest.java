@@ -10,9 +10,11 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
@@ -94,6 +96,7 @@ class DrainForUpgradeTest extends DrainFixture {
                 .endsWith("POST /images/create", "POST /nodes/" + id(fleet, B) + "/update");
         assertThat(fleet.context.lines())
                 .anyMatch(line -> line.contains("warning: the image of service web was not pulled"));
+        ExpectedWarnings.assertRaised(ProgressWarnings.IMAGE_UNAVAILABLE, fleet.context.shownText());
         assertThat(availability(fleet, B)).isEqualTo("drain");
     }
 
@@ -337,6 +340,7 @@ class DrainForUpgradeTest extends DrainFixture {
 
         assertThat(fleet.context.lines())
                 .anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
+        ExpectedWarnings.assertRaised(ProgressWarnings.WORKLOAD_DISRUPTED, fleet.context.shownText());
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 

@@ -11,11 +11,13 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.network.NetworkType;
@@ -294,6 +296,7 @@ class ServiceLifecycleTest {
         assertThat(fleet.context.lines())
                 .contains("warning: service web converged, but port 8080 does not respond on a."
                         + " Check that the application listens on port 80");
+        ExpectedWarnings.assertRaised(ProgressWarnings.NETWORK_PROBLEM, fleet.context.shownText());
     }
 
     @Test

@@ -15,12 +15,14 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.warning.ProgressLine;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -151,10 +153,9 @@ public final class JsonProgress implements ProgressDisplay {
                         "refresh_complete",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
             case Event.StepStarted(String _, Step step) -> printStarted(step);
-            case Event.StepProgress(String _, Step step, String line) ->
-                printProgress(step, "running", TextSanitizer.lastLine(line));
-            case Event.StepCompleted(String _, Step step, Duration _) ->
-                printProgress(step, "done", StepMessages.title(step));
+            case Event.StepProgress(String _, Step step, ProgressLine line) ->
+                printProgress(step, "running", TextSanitizer.lastLine(line.text()), levelFields(line));
+            case Event.StepCompleted(String _, Step step, Duration _) -> printTitle(step, "done");
             case Event.StepFailed(String _, Step step, String error, Duration _) ->
                 printHook(
                         "error",
@@ -165,7 +166,7 @@ public final class JsonProgress implements ProgressDisplay {
             case Event.ChangeCompleted(Address address, String _) ->
                 printHook("info", "apply_complete", address, "done", JsonWriter.object());
             case Event.PhaseEntered _, Event.StepsPlanned _ -> {}
-            case Event.ReadProgress(String line) -> writeLine("info", line, "log", JsonWriter.object());
+            case Event.ReadProgress(ProgressLine line) -> writeLine("info", line.text(), "log", levelFields(line));
             case Event.Stopping(int stillRunning) ->
                 writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());
         }
@@ -174,8 +175,7 @@ public final class JsonProgress implements ProgressDisplay {
     @Override
     public synchronized void tick() {
         running.takeOverdue(HEARTBEAT_INTERVAL, clock.instant())
-                .forEach(runningStep ->
-                        printProgress(runningStep.step(), "running", StepMessages.title(runningStep.step())));
+                .forEach(runningStep -> printTitle(runningStep.step(), "running"));
     }
 
     @Override
@@ -187,16 +187,27 @@ public final class JsonProgress implements ProgressDisplay {
         if (startTimes.putIfAbsent(step.address(), clock.instant()) == null) {
             printHook("info", "apply_start", step.address(), "started", JsonWriter.object());
         }
-        printProgress(step, "started", StepMessages.title(step));
+        printTitle(step, "started");
     }
 
-    private void printProgress(Step step, String state, String message) {
+    private void printTitle(Step step, String state) {
+        printProgress(step, state, StepMessages.title(step), JsonWriter.object());
+    }
+
+    private void printProgress(Step step, String state, String message, JsonWriter.Fields fields) {
         printHook(
                 "info",
                 "apply_progress",
                 step.address(),
                 message,
-                JsonWriter.object().with("step", step.title()).with("state", state));
+                fields.with("step", step.title()).with("state", state));
+    }
+
+    private static JsonWriter.Fields levelFields(ProgressLine line) {
+        JsonWriter.Fields fields =
+                JsonWriter.object().with("level", line.level().name().toLowerCase(Locale.ROOT));
+        line.tag().ifPresent(tag -> fields.with("warning_id", tag.id()));
+        return fields;
     }
 
     private void printHook(String level, String type, Address address, String message, JsonWriter.Fields extraFields) {

@@ -7,6 +7,7 @@ import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.terminal.WindowSize;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.warning.ProgressLine;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -120,12 +121,12 @@ public final class LiveProgress implements ProgressDisplay {
         finishBoard();
     }
 
-    private void remark(Step step, String line) {
+    private void remark(Step step, ProgressLine line) {
         ProgressSubject subject = ProgressSubject.of(step);
-        if (subject.isHost() && line.startsWith("note: ")) {
-            hostNotes.add(subject, line);
+        if (subject.isHost() && line.level() == ProgressLine.Level.NOTE) {
+            hostNotes.add(subject, line.text());
         } else {
-            print(messages().remark(subject.label(), redaction.apply(line)));
+            print(messages().remark(subject.label(), line.withText(redaction.apply(line.text()))));
         }
     }
 

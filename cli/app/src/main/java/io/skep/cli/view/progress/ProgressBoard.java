@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
+import io.skep.plans.warning.ProgressLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -61,7 +62,7 @@ final class ProgressBoard {
         switch (event) {
             case Event.StepStarted(String id, Step step)
             when narration.isShown(step) -> rowOf(id).ifPresent(row -> row.working(id, title(row, step), now));
-            case Event.StepProgress(String id, Step step, String line) ->
+            case Event.StepProgress(String id, Step step, ProgressLine line) ->
                 rowOf(id)
                         .filter(row -> row.isRunning(id))
                         .ifPresent(row -> row.working(id, activity(row, step, line), now));
@@ -85,9 +86,9 @@ final class ProgressBoard {
     }
 
     /** A step that only observes reports what it waits for, which says more than its title. */
-    private String activity(ProgressRow row, Step step, String line) {
-        String output = TextSanitizer.lastLine(line);
-        if (output.isEmpty() || StepNarration.isLasting(output)) {
+    private String activity(ProgressRow row, Step step, ProgressLine line) {
+        String output = TextSanitizer.lastLine(line.text());
+        if (output.isEmpty() || line.isLasting()) {
             return title(row, step);
         }
         return step.isPassive() ? output : title(row, step) + ": " + output;

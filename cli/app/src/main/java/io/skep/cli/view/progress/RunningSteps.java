@@ -5,6 +5,7 @@ import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.text.Wording;
+import io.skep.plans.warning.ProgressLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,8 +61,8 @@ final class RunningSteps {
                 }
             }
             case Event.StepStarted(String id, Step step) -> steps.put(id, new RunningStep(step, now, now, ""));
-            case Event.StepProgress(String id, Step _, String line) ->
-                steps.computeIfPresent(id, (_, running) -> running.withOutput(TextSanitizer.lastLine(line)));
+            case Event.StepProgress(String id, Step _, ProgressLine line) ->
+                steps.computeIfPresent(id, (_, running) -> running.withOutput(TextSanitizer.lastLine(line.text())));
             case Event.StepCompleted(String id, Step _, Duration _) -> steps.remove(id);
             case Event.StepFailed(String id, Step _, String _, Duration _) -> steps.remove(id);
             case Event.ChangeCompleted _, Event.ReadProgress _, Event.Stopping _, Event.StepsPlanned _ -> {}

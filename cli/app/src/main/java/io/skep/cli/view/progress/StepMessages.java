@@ -9,6 +9,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
+import io.skep.plans.warning.ProgressLine;
 import java.time.Duration;
 
 /** Formats the messages about steps that the live and plain displays share. */
@@ -34,8 +35,9 @@ final class StepMessages {
     }
 
     /** Formats a note or a warning. */
-    String remark(String subject, String line) {
-        return width.wrapLine(prefix(subject) + (line.startsWith("warning: ") ? style.yellow(line) : line), "  ");
+    String remark(String subject, ProgressLine line) {
+        String text = line.level() == ProgressLine.Level.WARNING ? style.yellow(line.labeledText()) : line.text();
+        return width.wrapLine(prefix(subject) + text, "  ");
     }
 
     String completed(Event.StepCompleted event) {

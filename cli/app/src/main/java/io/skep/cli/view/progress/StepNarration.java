@@ -5,6 +5,7 @@ import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.swarm.cluster.AbandonSwarm;
 import io.skep.swarm.cluster.DissolveSwarm;
 import java.util.HashMap;
@@ -18,16 +19,19 @@ import java.util.Set;
 final class StepNarration {
     private static final Set<String> STORED_IN_SWARM = Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG);
 
-    private record Remark(ProgressSubject subject, String line) {}
+    private record Remark(ProgressSubject subject, ProgressLine line) {}
 
     private final IdentityHashMap<Step, String> titles = new IdentityHashMap<>();
     private final Map<Remark, String> firstStepOfRemark = new HashMap<>();
-    private final Set<String> remarksOfReads = new HashSet<>();
+    private final Set<ProgressLine> remarksOfReads = new HashSet<>();
     private boolean swarmHasEnded;
 
-    /** Returns whether a line of output stays on the screen. Of other lines, only the latest is shown. */
-    static boolean isLasting(String line) {
-        return line.startsWith("warning: ") || line.startsWith("note: ");
+    /** Returns the line without control characters. A note or a warning keeps all of its text, and an activity only its last line. */
+    static ProgressLine sanitized(ProgressLine line) {
+        return line.withText(
+                line.isLasting()
+                        ? TextSanitizer.allLines(line.text()).replace('\n', ' ').strip()
+                        : TextSanitizer.lastLine(line.text()));
     }
 
     void track(Event event) {
@@ -53,9 +57,9 @@ final class StepNarration {
     }
 
     /** Returns a note or a warning, unless an earlier step has said it of the same subject. One step may repeat itself, as in a log. */
-    Optional<String> takeRemark(Event.StepProgress event) {
-        String line = TextSanitizer.lastLine(event.line());
-        if (!isLasting(line)) {
+    Optional<ProgressLine> takeRemark(Event.StepProgress event) {
+        ProgressLine line = sanitized(event.line());
+        if (!line.isLasting()) {
             return Optional.empty();
         }
         String firstStep =
@@ -65,8 +69,8 @@ final class StepNarration {
 
     /** Returns a read's line, unless it repeats a note or a warning. An apply reads the same things up to three times. */
     Optional<String> takeRemark(Event.ReadProgress event) {
-        return !isLasting(event.line()) || remarksOfReads.add(event.line())
-                ? Optional.of(event.line())
+        return !event.line().isLasting() || remarksOfReads.add(event.line())
+                ? Optional.of(event.line().labeledText())
                 : Optional.empty();
     }
 }

@@ -9,7 +9,10 @@ import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.provision.engine.step.InstallEngine;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,7 +36,7 @@ class ProgressDisplayTest {
     void plain_output_has_one_line_when_a_step_starts_and_one_when_it_ends() {
         ProgressDisplay display = plain();
         display.onEvent(new Event.StepStarted("1", INSTALL));
-        display.onEvent(new Event.StepProgress("1", INSTALL, "Unpacking"));
+        display.onEvent(new Event.StepProgress("1", INSTALL, ProgressLine.activity("Unpacking")));
         display.onEvent(new Event.StepCompleted("1", INSTALL, Duration.ofMillis(1234)));
 
         assertThat(output).hasToString("""
@@ -46,10 +49,56 @@ class ProgressDisplayTest {
     void always_prints_warnings_and_notes_of_a_step() {
         ProgressDisplay display = plain();
 
-        display.onEvent(new Event.StepProgress("1", INSTALL, "warning: no ip_vs"));
-        display.onEvent(new Event.StepProgress("1", INSTALL, "note: Arch holds no versions"));
+        display.onEvent(new Event.StepProgress(
+                "1", INSTALL, ProgressLine.warning(ProgressWarnings.NETWORK_PROBLEM.of("no ip_vs"))));
+        display.onEvent(new Event.StepProgress("1", INSTALL, ProgressLine.note("Arch holds no versions")));
 
-        assertThat(output).hasToString("engine.web: warning: no ip_vs\nengine.web: note: Arch holds no versions\n");
+        assertThat(output)
+                .hasToString(
+                        "engine.web: warning: no ip_vs [notice: network-problem]\nengine.web: note: Arch holds no versions\n");
+    }
+
+    @Test
+    void the_level_of_a_line_does_not_depend_on_its_words() {
+        plain().onEvent(new Event.StepProgress("1", INSTALL, ProgressLine.activity("warning: quoted from a task")));
+
+        assertThat(output).hasToString("");
+    }
+
+    @Test
+    void a_script_gives_the_level_as_a_prefix() {
+        ProgressDisplay display = plain();
+        for (String line : List.of("Unpacking", "note: held", " warning: no swap\n")) {
+            display.onEvent(new Event.StepProgress("1", INSTALL, ProgressLine.parse(line)));
+        }
+
+        ExpectedWarnings.assertRaised(ProgressWarnings.SCRIPT_WARNING, output.toString());
+        assertThat(output)
+                .hasToString("engine.web: note: held\nengine.web: warning: no swap [notice: script-warning]\n");
+    }
+
+    @Test
+    void a_warning_that_quotes_several_lines_is_shown_whole() {
+        ProgressLine warning = ProgressLine.warning(ProgressWarnings.CHECK_SKIPPED.of("not read:\ndenied"));
+        plain().onEvent(new Event.StepProgress("1", INSTALL, warning));
+
+        assertThat(output).hasToString("engine.web: warning: not read: denied [notice: check-skipped]\n");
+    }
+
+    @Test
+    void json_has_the_level_and_the_id_beside_the_message() {
+        ProgressDisplay display = new JsonProgress(new PrintWriter(output), clock);
+        ProgressLine warning = ProgressLine.warning(ProgressWarnings.CHECK_SKIPPED.of("not read"));
+        display.onEvent(new Event.ReadProgress(warning));
+        display.onEvent(new Event.StepProgress("1", INSTALL, warning));
+
+        assertThat(output.toString().lines())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line)
+                        .contains(
+                                "\"@level\":\"info\"",
+                                "warning: not read\",",
+                                "\"level\":\"warning\",\"warning_id\":\"check-skipped\""));
     }
 
     @Test
@@ -59,7 +108,7 @@ class ProgressDisplayTest {
         for (int second = 1; second <= 25; second++) {
             now = now.plusSeconds(1);
             if (second == 15) {
-                display.onEvent(new Event.StepProgress("1", INSTALL, "Unpacking docker.io\n"));
+                display.onEvent(new Event.StepProgress("1", INSTALL, ProgressLine.activity("Unpacking docker.io\n")));
             }
             display.tick();
         }
@@ -140,8 +189,8 @@ class ProgressDisplayTest {
     void only_one_step_may_repeat_a_note() {
         ProgressDisplay display = plain();
         for (String id : List.of("1", "1", "2")) {
-            display.onEvent(new Event.ReadProgress("note: slow"));
-            display.onEvent(new Event.StepProgress(id, INSTALL, "note: | retry"));
+            display.onEvent(new Event.ReadProgress(ProgressLine.note("slow")));
+            display.onEvent(new Event.StepProgress(id, INSTALL, ProgressLine.note("| retry")));
         }
 
         assertThat(output).hasToString("note: slow\n" + "engine.web: note: | retry\n".repeat(2));
@@ -183,7 +232,8 @@ class ProgressDisplayTest {
         List<Step> steps = hostSteps(3);
         ProgressDisplay display = live(steps);
         for (int index = 0; index < steps.size(); index++) {
-            display.onEvent(new Event.StepProgress("" + index, steps.get(index), "note: rebooting h-" + index));
+            display.onEvent(
+                    new Event.StepProgress("" + index, steps.get(index), ProgressLine.note("rebooting h-" + index)));
             display.onEvent(new Event.StepCompleted("" + index, steps.get(index), Duration.ZERO));
         }
         display.close();
@@ -219,7 +269,7 @@ class ProgressDisplayTest {
     private String rowWithOutput(String line) {
         ProgressDisplay display = live(List.of(INSTALL));
         display.onEvent(new Event.StepStarted("0", INSTALL));
-        display.onEvent(new Event.StepProgress("0", INSTALL, line));
+        display.onEvent(new Event.StepProgress("0", INSTALL, ProgressLine.activity(line)));
         display.tick();
         return takeLines().getFirst();
     }

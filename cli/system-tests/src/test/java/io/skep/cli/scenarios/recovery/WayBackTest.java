@@ -7,6 +7,7 @@ import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.provision.timer.BackupType;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
@@ -328,7 +329,9 @@ class WayBackTest extends FleetFixture {
         String plan = run(0, "plan");
         ExpectedWarnings.assertRaised(VolumeWarnings.SNAPSHOTS_OF_OTHER_NAME, plan);
         assertThat(plan).contains("snapshots of volume db of topology \"former\"", "-snapshot=00000001");
-        assertThat(run(0, "apply unaware.plan")).contains("warning: Volume db starts empty", "-snapshot=00000001");
+        String applied = run(0, "apply unaware.plan");
+        ExpectedWarnings.assertRaised(ProgressWarnings.BACKUP_PROBLEM, applied);
+        assertThat(applied).contains("warning: Volume db starts empty", "-snapshot=00000001");
         assertThat(run(0, "volume snapshots db")).contains("00000001", "former").doesNotContain("cache");
         assertThat(run(1, "volume restore db")).contains("has no good snapshot", "volume snapshots db");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("taken of volume db of topology");
