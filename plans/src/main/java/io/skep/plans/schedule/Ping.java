@@ -1,5 +1,7 @@
 package io.skep.plans.schedule;
 
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
@@ -7,6 +9,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -46,6 +49,14 @@ public record Ping(MaybeKnown<String> success, MaybeKnown<String> failure) {
         }
         boolean isEmpty = OUTCOMES.stream().allMatch(outcome -> block.get(outcome) instanceof Value.Nothing);
         return isEmpty ? Optional.of("ping needs a URL for success, for failure, or for both.") : Optional.empty();
+    }
+
+    /** Returns whether a resource is a backup or a service that has this block, or whose drill has it. */
+    public static boolean isUsedBy(Resource resource) {
+        Entries spec = resource.spec();
+        return (resource.address().is(Kinds.BACKUP) || resource.address().is(Kinds.SERVICE))
+                && (spec.get(BLOCK) instanceof Entries
+                        || Values.entriesOf(spec, "drill").get(BLOCK) instanceof Entries);
     }
 
     /** Returns a spec that only says whether it has this block. */

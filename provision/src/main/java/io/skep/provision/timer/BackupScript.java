@@ -7,8 +7,10 @@ import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.Ping;
 import io.skep.provision.engine.daemon.EngineFiles;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,7 +23,9 @@ final class BackupScript {
     private static final String BACKUP = SERIES + Scripts.load(BackupScript.class, "backup.sh");
     private static final String DRILL = SERIES + Scripts.load(BackupScript.class, "drill.sh");
 
-    private static final String RESTIC = BackupSpec.WATCH + Scripts.load(BackupScript.class, "restic.sh");
+    private static final PingTemplate RESTIC = new PingTemplate(
+            BackupSpec.WATCH + Scripts.load(BackupScript.class, "restic.sh"),
+            "if [ -n \"$failure\" ]; then send_ping failure; else send_ping success; fi");
 
     /** The SHA-256 of what skep 0.4.0 to 0.6.0 wrote in place of {@link #RESTIC}, without and with pings. */
     private static final Set<String> EARLIER_RESTIC = Set.of(
@@ -67,7 +71,7 @@ final class BackupScript {
                 spec,
                 timerOf(spec.volume()),
                 spec.schedule(),
-                spec.ping().isPresent(),
+                spec.ping().map(_ -> List.of(Ping.BLOCK)),
                 """
                 stop=%s keep=%s dumps=%s drills=%s
                 dump() { patience=86400; docker exec "$task" %s; }
@@ -96,7 +100,7 @@ final class BackupScript {
             return true;
         }
         String current = TimerFile.render(script);
-        String restic = current.contains(RESTIC) ? RESTIC : TimerPing.complete(RESTIC, /* pings= */ false);
+        String restic = RESTIC.body(script.ping().isPresent());
         int resticStart = current.indexOf(restic);
         int start = current.lastIndexOf(SERIES);
         // What depends on the spec stands before and after the code for restic, and at the end.
@@ -143,7 +147,7 @@ final class BackupScript {
                 spec,
                 drillTimerOf(spec.volume()),
                 drill.schedule(),
-                drill.ping().isPresent(),
+                drill.ping().map(_ -> List.of("drill", Ping.BLOCK)),
                 """
                 seconds=%s
                 run_check() { "$@" --entrypoint %s "$image" %s; }
@@ -156,7 +160,12 @@ final class BackupScript {
     }
 
     private static TimerScript script(
-            BackupSpec spec, String timer, String schedule, boolean pings, String code, String function) {
+            BackupSpec spec,
+            String timer,
+            String schedule,
+            Optional<List<String>> pingPath,
+            String code,
+            String function) {
         String settings = "name=%s backups=%s service=%s\n"
                 .formatted(
                         Command.quote(spec.volume()),
@@ -165,8 +174,9 @@ final class BackupScript {
         return new TimerScript(
                 timer,
                 Cron.parse(schedule, spec.timeZone()),
-                settings + RECORDS + TimerPing.complete(RESTIC, pings) + code,
+                settings + RECORDS + RESTIC.render(pingPath.isPresent()) + code,
                 function + " \"$@\"\n",
-                /* queues= */ true);
+                /* queues= */ true,
+                pingPath.map(path -> new TimerPing(timer, path)));
     }
 }

@@ -18,7 +18,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
-import io.skep.plans.schedule.Ping;
 import io.skep.plans.schedule.SeriesEnd;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
@@ -73,14 +72,6 @@ public final class BackupType extends TimerType implements Diffing {
     @Override
     List<TimerScript> scripts(Entries spec) {
         return BackupScript.of(BackupSpec.of(spec));
-    }
-
-    @Override
-    List<TimerPing> pings(Entries spec) {
-        String volume = BackupSpec.of(spec).volume();
-        return List.of(
-                new TimerPing(BackupScript.timerOf(volume), List.of(Ping.BLOCK)),
-                new TimerPing(BackupScript.drillTimerOf(volume), List.of("drill", Ping.BLOCK)));
     }
 
     @Override

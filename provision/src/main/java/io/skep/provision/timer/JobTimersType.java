@@ -31,6 +31,10 @@ public final class JobTimersType extends TimerType {
     /** See {@link TimerFile#hasEarlierCode}. */
     private static final String CODE_OF_0_3_0 = "791f90fe9ca70ddebc729d3719b66cee3a96f6efb9930f132c77ba96a5387a60";
 
+    private static final PingTemplate CODE = new PingTemplate(
+            Scripts.load(JobTimersType.class, "job.sh"),
+            "if [ \"$result\" = complete ]; then send_ping success; else send_ping failure; fi");
+
     private static final SpecReader<Spec> READER = SpecReader.of(Spec.class);
 
     /** @param jobs the schedule of each job, by its name in the swarm */
@@ -96,13 +100,6 @@ public final class JobTimersType extends TimerType {
                 .toList();
     }
 
-    @Override
-    List<TimerPing> pings(Entries spec) {
-        return READER.read(spec).jobs().keySet().stream()
-                .map(job -> new TimerPing(GROUP + "-" + job, List.of("jobs", job, Ping.BLOCK)))
-                .toList();
-    }
-
     static TimerScript script(String job, Cron cron, boolean pings) {
         String variables = """
                 job=%s schedule=%s
@@ -117,12 +114,10 @@ public final class JobTimersType extends TimerType {
                         JobLabels.RESULT,
                         JobLabels.IDLE,
                         JobLabels.RUNNING);
-        return new TimerScript(
-                GROUP + "-" + job,
-                cron,
-                variables,
-                TimerPing.complete(Scripts.load(JobTimersType.class, "job.sh"), pings),
-                /* queues= */ false);
+        String timer = GROUP + "-" + job;
+        Optional<TimerPing> ping =
+                pings ? Optional.of(new TimerPing(timer, List.of("jobs", job, Ping.BLOCK))) : Optional.empty();
+        return new TimerScript(timer, cron, variables, CODE.render(pings), /* queues= */ false, ping);
     }
 
     @Override

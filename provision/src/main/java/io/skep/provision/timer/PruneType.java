@@ -127,7 +127,8 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
                 Cron.parse(spec.schedule(), spec.timeZone()),
                 variables,
                 Scripts.load(PruneType.class, "prune.sh"),
-                /* queues= */ false);
+                /* queues= */ false,
+                Optional.empty());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.provision.timer;
 
 import io.skep.plans.schedule.Cron;
+import java.util.Optional;
 
 /**
  * POSIX shell code that a host runs as root on a schedule, without skep. The host starts it at most once for each time, and
@@ -17,5 +18,6 @@ import io.skep.plans.schedule.Cron;
  * @param always sets the variables of the code. It runs every minute, even while the code does, and has no {@code $time}
  * @param code is stored in the clear
  * @param queues whether a run on demand waits for the previous one instead of failing
+ * @param ping the URLs that the code calls, if it is a {@link PingTemplate} that was rendered with a ping
  */
-record TimerScript(String name, Cron schedule, String always, String code, boolean queues) {}
+record TimerScript(String name, Cron schedule, String always, String code, boolean queues, Optional<TimerPing> ping) {}

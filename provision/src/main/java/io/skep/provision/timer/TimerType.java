@@ -2,6 +2,7 @@ package io.skep.provision.timer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -14,6 +15,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.Ping;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -53,6 +55,14 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     TimerType() {}
 
+    /** Installs curl on the nodes if a backup, a drill or a scheduled job pings. */
+    public static void addCurlForPings(SortedMap<Address, Resource> resources) {
+        resources.values().stream()
+                .filter(Ping::isUsedBy)
+                .findFirst()
+                .ifPresent(user -> ImpliedPackage.CURL.addToNodes(resources, user.location()));
+    }
+
     /** Returns the resource of this kind for an engine's host. */
     static Resource resource(String kind, Resource engine, Entries spec) {
         Address address = engine.address();
@@ -69,9 +79,8 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     abstract List<TimerScript> scripts(Entries spec);
 
-    /** Returns where a spec may have a {@code ping} block. */
-    List<TimerPing> pings(Entries spec) {
-        return List.of();
+    private List<TimerPing> pings(Entries spec) {
+        return scripts(spec).stream().flatMap(script -> script.ping().stream()).toList();
     }
 
     /**

@@ -119,7 +119,8 @@ watch_run() {
     update "$RESULT" "$started $result" 0 "$RUNNING" "$IDLE" || return 1
     echo "$job: $result"
     # Only one manager's update is accepted, so each run has one ping.
-    if [ "$result" = complete ]; then send_ping success; else send_ping failure; fi
+    # PingTemplate fills this slot, or leaves it out.
+    __PING__
     pause=0 reported=true
 }
 

@@ -20,7 +20,8 @@ finish() {
     clean_up
     if [ -n "$failure" ]; then record failure "$failure"; else erase failure; fi
     erase started
-    if [ -n "$failure" ]; then send_ping failure; else send_ping success; fi
+    # PingTemplate fills this slot, or leaves it out.
+    __PING__
     [ -n "$failure" ] || exit 0
     # The scheduler logs only the runs that it starts.
     if $manual && command -v logger > /dev/null; then { tail -n 20 "$run/log"; echo "$failure"; } | logger -t "skep-${run##*/}"; fi

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,8 @@ class TimerFileTest {
         String loop = "for t in $(seq " + from + " 900 " + to + "); do if is_due $t; then echo $t; fi; done";
 
         assertThat(new LocalShell(directory)
-                        .run(TimerFile.definitions(new TimerScript("test", cron, "", "", false)) + loop)
+                        .run(TimerFile.definitions(new TimerScript("test", cron, "", "", false, Optional.empty()))
+                                + loop)
                         .output()
                         .lines())
                 .isNotEmpty()
@@ -139,7 +141,8 @@ class TimerFileTest {
         Files.createDirectories(directory.resolve("var/lib/skep/timers/test"));
         Path file = Files.writeString(
                 directory.resolve("timer"),
-                relocated(TimerFile.render(new TimerScript("test", Cron.parse("@hourly", "UTC"), "", code, false))));
+                relocated(TimerFile.render(
+                        new TimerScript("test", Cron.parse("@hourly", "UTC"), "", code, false, Optional.empty()))));
         Files.setLastModifiedTime(file, FileTime.from(at("00:01")));
     }
 

@@ -10,7 +10,7 @@ import io.skep.provision.firewall.UnitOpenings;
 import io.skep.provision.setting.HostSettings;
 import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.PruneType;
-import io.skep.provision.timer.TimerPing;
+import io.skep.provision.timer.TimerType;
 import io.skep.provision.wireguard.TunnelResources;
 import io.skep.swarm.build.ImagePlacement;
 import io.skep.swarm.cluster.SwarmBlock;
@@ -32,7 +32,7 @@ final class Implications {
 
             // These two add package blocks, which the next one expands into a resource for each host.
             DeclaredVolumes::complete,
-            editing(TimerPing::addCurl),
+            editing(TimerType::addCurlForPings),
             HostSettings::expand,
             TunnelResources::complete,
             editing(EngineCertificates::addAuthority),
