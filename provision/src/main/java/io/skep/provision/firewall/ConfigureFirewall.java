@@ -3,6 +3,7 @@ package io.skep.provision.firewall;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
@@ -16,7 +17,6 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.step.StepOnHost;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,17 @@ import java.util.TreeSet;
  * a <em>trial</em>, which a timer on the host undoes. skep then confirms the trial over a new
  * connection. If it cannot connect, the previous rules come back.
  */
-public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost {
+public record ConfigureFirewall(Address address, Entries spec) implements Step {
+
+    @Override
+    public Address target() {
+        return address.host();
+    }
+
+    @Override
+    public boolean changesOnlyItsHost() {
+        return true;
+    }
 
     @Override
     public String title() {

@@ -5,10 +5,19 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.step.StepOnHost;
 
 /** Removes the table, its files and its service from a host that continues to exist. */
-public record RemoveFirewall(Address address) implements StepOnHost, Step.Harmless {
+public record RemoveFirewall(Address address) implements Step.Harmless {
+
+    @Override
+    public Address target() {
+        return address.host();
+    }
+
+    @Override
+    public boolean changesOnlyItsHost() {
+        return true;
+    }
 
     @Override
     public String title() {

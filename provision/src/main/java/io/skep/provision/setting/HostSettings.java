@@ -101,7 +101,7 @@ public final class HostSettings {
     /** Returns whether a change to a dependency of this engine changes a host in a way that needs a restart. */
     public static boolean needsRestart(EngineSpec engine, Change dependency) {
         return engine.restartsFor().contains(dependency.address().block().toString())
-                && SettingType.changesHost(dependency);
+                && SettingKinds.changesHost(dependency);
     }
 
     private Topology expand(List<Resource> settings) {

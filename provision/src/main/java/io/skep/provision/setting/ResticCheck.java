@@ -224,7 +224,7 @@ public final class ResticCheck implements PlanCheck {
         private boolean changes(Address address) {
             Change change = context.change(address);
             return SettingKinds.of(address).isPresent()
-                    ? SettingType.changesHost(change)
+                    ? SettingKinds.changesHost(change)
                     : !(change instanceof Change.NoOp || change instanceof Change.Forget);
         }
 

@@ -22,7 +22,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.core.Setting;
-import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingKind.Trait;
 import io.skep.provision.setting.core.SettingObservation;
@@ -73,29 +72,6 @@ public final class SettingType extends OnHostType implements Diffing {
     static Stream<String> records(Address address, Entries spec) {
         Setting setting = SettingKinds.read(address, spec);
         return Stream.concat(setting.claims().stream().map(setting::record), setting.inherits().stream());
-    }
-
-    /** Returns whether a change may alter the running host, and not only the state, a record or the next boot. */
-    static boolean changesHost(Change change) {
-        return switch (change) {
-            case Change.Update update ->
-                update.differences().isEmpty()
-                        || changesHost(SettingKinds.of(change.address()).orElseThrow(), update.differences());
-            case Change.Create _, Change.Replace _, Change.Delete _ -> true;
-            case Change.NoOp _, Change.Forget _ -> false;
-        };
-    }
-
-    private static boolean changesHost(SettingKind kind, List<Difference> differences) {
-        return differences.stream()
-                .map(Difference::path)
-                .anyMatch(path -> !SettingControls.NAMES.contains(path)
-                        && !kind.controls().contains(path)
-                        && !isQuiet(kind, path));
-    }
-
-    private static boolean isQuiet(SettingKind kind, String path) {
-        return path.equals(SettingObservation.RECORDED) || kind.quiet().contains(path);
     }
 
     /**
@@ -165,7 +141,7 @@ public final class SettingType extends OnHostType implements Diffing {
                 all.add(new Difference(name, values.getFirst(), values.getLast(), false));
             });
         }
-        if (changesHost(kind, all)) {
+        if (kind.changesHost(all)) {
             all.removeIf(difference -> difference.path().equals(SettingObservation.RECORDED));
         }
         return all;
@@ -176,7 +152,7 @@ public final class SettingType extends OnHostType implements Diffing {
     public List<Entries> earlierForms(Entries observed) {
         SortedMap<String, Value> changes = new TreeMap<>(
                 Values.entriesOf(observed, ObservedSetting.CHANGES).entries());
-        changes.keySet().removeIf(path -> isQuiet(kind, path));
+        changes.keySet().removeIf(path -> kind.isQuiet(path));
         Entries earlier =
                 observed.with(ObservedSetting.CHANGES, changes.isEmpty() ? Value.NOTHING : new Entries(changes));
         String removal = Values.textOf(observed, ObservedSetting.ON_REMOVAL)
@@ -196,7 +172,7 @@ public final class SettingType extends OnHostType implements Diffing {
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
         return SettingKinds.of(dependency.address()).isPresent()
-                        && changesHost(dependency)
+                        && SettingKinds.changesHost(dependency)
                         && kind.reader().apply(desired).isCheckedAgain()
                 ? List.of(new Difference(
                         SettingKind.IN_EFFECT,
@@ -225,14 +201,14 @@ public final class SettingType extends OnHostType implements Diffing {
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
         SettingSteps steps = new SettingSteps(kind, context);
-        if (changesHost(update) || context.isPending(update.address())) {
+        if (SettingKinds.changesHost(update) || context.isPending(update.address())) {
             return steps.configuration(update.address(), update.after());
         }
         Entries quiet = update.after()
                 .with("reload", Value.NOTHING)
                 .with("restart", Value.NOTHING)
                 .with("reboot", Value.NOTHING);
-        return update.differences().stream().anyMatch(difference -> isQuiet(kind, difference.path()))
+        return update.differences().stream().anyMatch(difference -> kind.isQuiet(difference.path()))
                 ? steps.configuration(update.address(), quiet)
                 : List.of();
     }

@@ -58,7 +58,7 @@ public final class SettingsCheck implements PlanCheck {
         for (SettingKind kind : SettingKinds.all()) {
             for (Address address : context.desiredAddresses(kind.keyword())) {
                 Change change = context.change(address);
-                boolean changes = SettingType.changesHost(change)
+                boolean changes = SettingKinds.changesHost(change)
                         || (context.isPending(address) && change instanceof Change.Update);
                 context.spec(address)
                         .ifPresent(values ->

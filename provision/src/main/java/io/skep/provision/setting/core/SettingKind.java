@@ -1,5 +1,6 @@
 package io.skep.provision.setting.core;
 
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -140,6 +141,17 @@ public record SettingKind(
 
     public boolean has(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** Returns whether any of a setting's differences alters the running host. */
+    public boolean changesHost(List<Difference> differences) {
+        return differences.stream()
+                .map(Difference::path)
+                .anyMatch(path -> !SettingControls.NAMES.contains(path) && !controls.contains(path) && !isQuiet(path));
+    }
+
+    public boolean isQuiet(String path) {
+        return path.equals(SettingObservation.RECORDED) || quiet.contains(path);
     }
 
     /** Returns all fields of the block. */

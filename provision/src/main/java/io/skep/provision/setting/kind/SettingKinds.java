@@ -1,5 +1,6 @@
 package io.skep.provision.setting.kind;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.setting.core.Setting;
@@ -41,6 +42,17 @@ public final class SettingKinds {
     /** Reads the spec of a resource that is a host setting. */
     public static Setting read(Address address, Entries spec) {
         return of(address).orElseThrow().read(address, spec);
+    }
+
+    /** Returns whether the change of a setting may alter the running host, and not only the state, a record or the next boot. */
+    public static boolean changesHost(Change change) {
+        return switch (change) {
+            case Change.Update update ->
+                update.differences().isEmpty()
+                        || of(change.address()).orElseThrow().changesHost(update.differences());
+            case Change.Create _, Change.Replace _, Change.Delete _ -> true;
+            case Change.NoOp _, Change.Forget _ -> false;
+        };
     }
 
     /** Returns the kind's place in the order. */

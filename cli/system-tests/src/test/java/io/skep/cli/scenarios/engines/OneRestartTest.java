@@ -163,6 +163,34 @@ class OneRestartTest extends FleetFixture {
     }
 
     @Test
+    void a_reboot_is_certain_although_an_earlier_setting_asks_only_for_a_restart() throws IOException {
+        String topology = host("w", OLD, "") + """
+        file "a" {
+          path    = "/etc/a"
+          content = "old"
+          restart = ["docker.service"]
+        }
+        file "b" {
+          path    = "/etc/b"
+          content = "old"
+          reboot  = true
+        }
+        """;
+        writeTopology(topology);
+        succeed("apply", "-auto-approve");
+        outages.clear();
+        writeTopology(topology.replace("\"old\"", "\"new\""));
+
+        assertThat(unwrap(succeed("apply", "-auto-approve"))).contains(REBOOTS);
+        assertThat(outages).containsExactly("reboot");
+
+        writeTopology(topology.replace("\"old\"", "\"new\"")
+                .replaceFirst("\"new\"", "\"newer\"")
+                .replace("reboot ", "batch = 2\nreboot "));
+        assertThat(unwrap(succeed("plan"))).doesNotContain(REBOOTS);
+    }
+
+    @Test
     void a_possible_reboot_does_not_hide_a_certain_restart() throws IOException {
         writeTopology(host("w", OLD, ""));
         succeed("apply", "-auto-approve");
