@@ -1,6 +1,5 @@
 package io.skep.swarm.impact;
 
-import io.skep.plans.core.config.files.ShippedModules;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
@@ -10,6 +9,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.NetworkType;
@@ -19,18 +20,18 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warns if a plan may separate a service from its local data, or leave its tasks without a node. */
 public final class PlacementWarnings implements PlanCheck {
     private static final int MAX_NAMES = 5;
 
-    /** A proxy on another node is given the Caddyfile, and orders certificates of its own. */
-    private static final Set<String> CADDY_VOLUMES = Set.of("caddy-config", "caddy-data");
+    /** Lists the volumes that the services of a module fill again by themselves, separated by spaces. */
+    private static final String DISPOSABLE_LABEL = "skep.disposable-volumes";
 
     @Override
     public Map<Address, String> defers(StepGraph graph, PlanContext context) {
@@ -41,6 +42,7 @@ public final class PlacementWarnings implements PlanCheck {
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         PlannedSwarm swarm = new PlannedSwarm(context);
+        Map<String, List<String>> disposable = disposableVolumesByModule(context);
         // Whether the plan removes every node, and so ends the swarm.
         boolean dissolved =
                 swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
@@ -56,7 +58,8 @@ public final class PlacementWarnings implements PlanCheck {
                 warnings.add(pinnedWarning(forecast, impact, service));
                 continue;
             }
-            dataWarning(forecast, impact, service, usersData(impact, context)).ifPresent(warnings::add);
+            dataWarning(forecast, impact, service, usersData(impact, disposable))
+                    .ifPresent(warnings::add);
             Optional<Diagnostic> unmet = forecast.unmetConstraints();
             if (unmet.isPresent()) {
                 warnings.add(unmet.get());
@@ -146,13 +149,23 @@ public final class PlacementWarnings implements PlanCheck {
                         .withHint("Stop those services first, in an apply of its own, or use an overlay network."));
     }
 
-    /** Returns the local data at risk, without what skep/caddy fills again by itself. The impact still lists that. */
-    private static LocalVolumes usersData(ServiceImpact impact, PlanContext context) {
-        boolean isCaddy = context.location(impact.service())
-                .filter(location -> location.startsWith(ShippedModules.PREFIX + "caddy/"))
-                .isPresent();
+    private static Map<String, List<String>> disposableVolumesByModule(PlanContext context) {
+        Map<String, List<String>> volumes = new HashMap<>();
+        for (Address service : context.addresses(Kinds.SERVICE)) {
+            Entries spec = context.spec(service).orElseGet(() -> context.storedSpec(service));
+            Values.textOf(Values.entriesOf(spec, "labels"), DISPOSABLE_LABEL)
+                    .ifPresent(names -> volumes.computeIfAbsent(service.module(), _ -> new ArrayList<>())
+                            .addAll(List.of(names.split(" ", -1))));
+        }
+        return volumes;
+    }
+
+    /** Returns the local data at risk, without the disposable volumes. The impact still lists those. */
+    private static LocalVolumes usersData(ServiceImpact impact, Map<String, List<String>> disposableByModule) {
+        List<String> disposable =
+                disposableByModule.getOrDefault(impact.service().module(), List.of());
         return new LocalVolumes(impact.volumes().stream()
-                .filter(name -> !(isCaddy && CADDY_VOLUMES.contains(name)))
+                .filter(name -> !disposable.contains(name))
                 .toList());
     }
 

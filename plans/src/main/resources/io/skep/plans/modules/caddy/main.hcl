@@ -78,7 +78,19 @@ locals {
     && (var.acme.directory == null || can(regex("//acme-v02\\.api\\.letsencrypt\\.org", var.acme.directory)))
     && !can(regex("(?m)^\\s*(local_certs|acme_ca)\\b", var.options))
   )
-  labels = local.has_peers ? { "skep.caddy.issuer" = local.uses_lets_encrypt ? "letsencrypt" : "other" } : null
+  issuer_label = local.has_peers ? { "skep.caddy.issuer" = local.uses_lets_encrypt ? "letsencrypt" : "other" } : {}
+
+  # A proxy on another node is given the Caddyfile and orders its own certificates, so a plan need not warn of that data.
+  proxy_labels = merge(local.issuer_label, { "skep.role" = "proxy", "skep.disposable-volumes" = "caddy-config caddy-data" })
+
+  # With DOMAIN=SERVICE for each site, status tells which sites a silent host takes down. A label is not secret.
+  declared_sites = concat(
+    [
+      for address in regexall("[^,\\s{]+", issensitive(var.caddyfile) ? "" : join(" ", local.site_headers)) :
+      "${replace(address, "/^https?://|:\\d+$/", "")}="
+    ],
+    [for domain, site in var.sites : "${trimprefix(domain, "http://")}=${try(site.service.name, site.service)}"],
+  )
 
   # The Caddyfile cannot refer to the proxy, which depends on it. So the loader fills in the proxy's name.
   loader     = file("${path.module}/load.sh")
@@ -152,6 +164,9 @@ service "sync" {
   env           = local.loader_env
   endpoint_mode = "dnsrr"
 
+  # This service changes with the sites anyway, and the proxy does not.
+  labels = { "skep.sites" = join(" ", local.declared_sites) }
+
   command = ["sh", "-ec", <<-EOT
     ${local.loader}
     trap exit TERM
@@ -210,7 +225,7 @@ service "proxy" {
   public_ports  = local.has_https ? [80, 443] : [80]
   endpoint_mode = "dnsrr"
   env           = merge({ XDG_DATA_HOME = "/data", XDG_CONFIG_HOME = "/config", DIRECTORY = local.directory }, local.staging)
-  labels        = local.labels
+  labels        = local.proxy_labels
   sysctls       = var.sysctls
 
   # On a node that joins or returns, sync starts at the same time. The reload picks up what it stores while Caddy starts.

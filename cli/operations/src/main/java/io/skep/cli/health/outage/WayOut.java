@@ -58,7 +58,8 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
                 .forEach(volume -> text.append(" Volume " + volume.name() + " will start empty."));
         for (SwarmService service : dependents.services()) {
             LocalVolumes data = LocalVolumes.of(service);
-            if (!data.isEmpty() && !service.mode().isJob() && !isProxy(service)) {
+            // A proxy's local data are its certificates, which it orders again.
+            if (!data.isEmpty() && !service.mode().isJob() && !ProxiedSite.isPartOfProxy(service)) {
                 text.append(" Service " + service.name() + " will start without its data in " + data + ".");
             }
         }
@@ -66,11 +67,6 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
             text.append(" Power " + name() + " off first if you can, because it may be only cut off.");
         }
         return text.toString();
-    }
-
-    /** A proxy's local data are its certificates, which it orders again. */
-    private boolean isProxy(SwarmService service) {
-        return dependents.sites().stream().anyMatch(site -> site.isPartOfProxy(service.name()));
     }
 
     private List<NextStep> prepareRestore(StoredVolume volume) {
@@ -138,7 +134,7 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
         String destination = addressOf(target) + ", the address of " + target.label() + ".";
         List<String> domains = dependents.domainsServedOnlyHere();
         List<SwarmService> others = dependents.services().stream()
-                .filter(service -> !isProxy(service))
+                .filter(service -> !ProxiedSite.isPartOfProxy(service))
                 .toList();
         List<Long> ports = Relocation.publishedPorts(others);
         List<NextStep> steps = new ArrayList<>();

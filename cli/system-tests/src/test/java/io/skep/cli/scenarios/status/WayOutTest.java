@@ -153,6 +153,18 @@ class WayOutTest extends FleetFixture {
     }
 
     @Test
+    void the_sites_of_the_users_own_caddyfile_are_named_too() throws Exception {
+        String caddyfile = "caddyfile = \"old.example.org, https://www.example.org:443 {\\nbasicauth {\\n}\\n}\"";
+        apply(SITE.replace("host   = host.a", "host = host.a\n" + caddyfile));
+        takeDown("a");
+
+        assertThat(run(0, "status"))
+                .contains(
+                        "Site old.example.org is down", "Site www.example.org is down", "Site shop.example.org is down")
+                .doesNotContain("basicauth");
+    }
+
+    @Test
     void a_proxy_on_every_host_only_needs_the_dead_one_out_of_dns() throws Exception {
         apply(SITE.replace("host   = host.a", "constraints = [\"node.role==manager\"]"));
         takeDown("a");
