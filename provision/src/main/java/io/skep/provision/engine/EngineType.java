@@ -63,6 +63,7 @@ import io.skep.provision.setting.HostSettings;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
+import io.skep.provision.tls.CertificateStatus;
 import io.skep.provision.tls.ServerCertificate;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -381,7 +382,7 @@ public final class EngineType
             return desired.get(EngineSpec.TLS) instanceof Entries && AuthorityType.changesTrust(dependencyChange)
                     ? List.of(new Difference(
                             EngineSpec.TLS + "." + EngineSpec.CERTIFICATE,
-                            Values.text("of the former authority"),
+                            Values.text(CertificateStatus.PREVIOUS_CA.stored()),
                             Values.text(ServerCertificate.VALID),
                             /* forcesReplacement= */ false))
                     : List.of();

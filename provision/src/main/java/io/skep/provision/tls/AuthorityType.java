@@ -132,7 +132,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
     record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, Instant now) {
 
         /** The status of a CA whose predecessor's overlap period has ended. */
-        static final Value.Text OVERLAP_ENDED = Values.text("the former one is trusted no longer");
+        static final Value.Text OVERLAP_ENDED = Values.text(CertificateStatus.OVERLAP_ENDED.stored());
 
         Entries values() {
             Entries configured = target.desired().or(target::stored).orElse(Entries.NONE);

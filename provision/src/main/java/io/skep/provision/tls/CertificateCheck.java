@@ -11,8 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Checks a certificate against its requirements. The resulting status is stored in plans and compared by other code, so
- * its wording must not change.
+ * Checks a certificate against its requirements. The result is the stored form of a {@link CertificateStatus}.
  *
  * @param issuers the accepted CAs
  * @param keyType the required key type, as named in a topology
@@ -25,41 +24,43 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
      * The status of a certificate that meets all requirements, and the desired value of every {@code certificate}
      * status attribute.
      */
-    static final String VALID = "valid";
-
-    /** The prefix of the status of a certificate that is missing names, as in {@code without example.org}. */
-    static final String WITHOUT_NAMES = "without ";
+    static final String VALID = CertificateStatus.VALID.stored();
 
     private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 
     /** Returns the status of the first certificate in the PEM text: {@link #VALID} or a description of its problem. */
     String status(String pem, Instant now) {
         if (pem.isBlank()) {
-            return "missing";
+            return CertificateStatus.MISSING.stored();
         }
         try {
             List<X509Certificate> certificates = Pem.parseCertificates(pem);
             return certificates.isEmpty()
-                    ? "missing"
+                    ? CertificateStatus.MISSING.stored()
                     : findProblem(certificates.getFirst(), now).orElse(VALID);
         } catch (CertificateException e) {
-            return "unreadable";
+            return CertificateStatus.UNREADABLE.stored();
         }
     }
 
     private Optional<String> findProblem(X509Certificate certificate, Instant now) {
         if (issuers.stream().noneMatch(issuer -> isSignedBy(certificate, issuer))) {
-            return Optional.of("of another authority");
+            return Optional.of(CertificateStatus.OTHER_CA.stored());
         }
-        TreeSet<String> missing = new TreeSet<>(names);
-        missing.removeAll(SubjectAltNames.fromCertificate(certificate));
         return Validity.renewalReason(certificate, now)
-                .or(() ->
-                        missing.isEmpty() ? Optional.empty() : Optional.of(WITHOUT_NAMES + String.join(", ", missing)))
+                .or(() -> checkNames(certificate))
                 .or(() -> checkKeyUsage(certificate))
                 .or(() -> KeyType.configNameOf(certificate.getPublicKey()).equals(keyType)
                         ? Optional.empty()
-                        : Optional.of("with a key that is not " + keyType));
+                        : Optional.of(CertificateStatus.OTHER_KEY_TYPE.stored() + keyType));
+    }
+
+    private Optional<String> checkNames(X509Certificate certificate) {
+        TreeSet<String> missing = new TreeSet<>(names);
+        missing.removeAll(SubjectAltNames.fromCertificate(certificate));
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(CertificateStatus.WITHOUT_NAMES.stored() + String.join(", ", missing));
     }
 
     private Optional<String> checkKeyUsage(X509Certificate certificate) {
@@ -68,9 +69,10 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
             boolean client = purposes != null && purposes.contains(CLIENT_AUTH_OID);
             return client == clientAuth
                     ? Optional.empty()
-                    : Optional.of(clientAuth ? "not for clients" : "also for clients");
+                    : Optional.of((clientAuth ? CertificateStatus.NOT_FOR_CLIENTS : CertificateStatus.ALSO_FOR_CLIENTS)
+                            .stored());
         } catch (CertificateParsingException e) {
-            return Optional.of("unreadable");
+            return Optional.of(CertificateStatus.UNREADABLE.stored());
         }
     }
 

@@ -35,7 +35,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
     public static final String CERTIFICATE = "certificate";
 
     /** The status of a valid certificate whose client trusts a different set of CAs. */
-    static final String CA_BUNDLE_DIFFERS = "trusts other servers";
+    static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_SERVERS.stored();
 
     private static final Schema SCHEMA = Schema.of(
             optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),
@@ -73,7 +73,8 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
         Optional<CertificateAuthority> authority = CertificateAuthority.load(context);
         if (authority.isEmpty()) {
             return files.isComplete()
-                    ? new Observed.Present(observedValues(target, "of another authority"), target.outputs())
+                    ? new Observed.Present(
+                            observedValues(target, CertificateStatus.OTHER_CA.stored()), target.outputs())
                     : new Observed.Absent();
         }
         Optional<String> stored =
@@ -139,7 +140,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
         return dependency.address().equals(CertificateAuthority.ADDRESS) && AuthorityType.changesTrust(dependency)
                 ? List.of(new Difference(
                         AuthoritySpec.CERTIFICATE,
-                        Values.text("of the former authority"),
+                        Values.text(CertificateStatus.PREVIOUS_CA.stored()),
                         Values.text(CertificateCheck.VALID),
                         /* forcesReplacement= */ false))
                 : List.of();

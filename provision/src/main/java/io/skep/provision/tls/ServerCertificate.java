@@ -24,7 +24,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     public static final String VALID = CertificateCheck.VALID;
 
     /** The status of a valid certificate whose engine trusts a different set of CAs. */
-    static final String CA_BUNDLE_DIFFERS = "trusts other clients";
+    static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_CLIENTS.stored();
 
     /**
      * Returns the certificate's status: {@link #VALID} or a description of its problem.
@@ -40,8 +40,8 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
                         spec.peer().is(true))
                 .status(certificate, now);
         // The status lists the missing names, and plans store it. Leave them out if they may be sensitive.
-        return status.startsWith(CertificateCheck.WITHOUT_NAMES) && OpaqueValues.containsSecret(tls)
-                ? "without a configured name"
+        return CertificateStatus.WITHOUT_NAMES.matches(status) && OpaqueValues.containsSecret(tls)
+                ? CertificateStatus.WITHOUT_NAMES.stored() + "a configured name"
                 : status;
     }
 
@@ -54,7 +54,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     public String status(ReadContext context, String certificate, String bundle) {
         Optional<CertificateAuthority> authority = CertificateAuthority.load(context);
         if (authority.isEmpty()) {
-            return certificate.isBlank() ? "missing" : "of another authority";
+            return certificate.isBlank() ? CertificateStatus.MISSING.stored() : CertificateStatus.OTHER_CA.stored();
         }
         String status = status(authority.get(), certificate, context.now());
         return status.equals(VALID) && !authority.get().matchesBundle(bundle) ? CA_BUNDLE_DIFFERS : status;

@@ -11,14 +11,8 @@ public final class Validity {
 
     private static final Duration RENEWAL_WINDOW = Duration.ofDays(30);
     private static final int LIFETIME_DIVISOR = 3;
-    private static final String ENDS_ON = "ends on ";
 
     private Validity() {}
-
-    /** Returns whether a certificate's status says that it still works, but is due for renewal. */
-    public static boolean isEndingSoon(String status) {
-        return status.startsWith(ENDS_ON);
-    }
 
     /** Returns when the certificate expires. */
     public static Instant expiry(X509Certificate certificate) {
@@ -35,20 +29,17 @@ public final class Validity {
         return expiry(certificate).minus(third.compareTo(RENEWAL_WINDOW) < 0 ? third : RENEWAL_WINDOW);
     }
 
-    /**
-     * Returns why the certificate must be renewed, or empty if renewal is not due. Plans store this text and other code
-     * matches on it.
-     */
+    /** Returns the stored {@link CertificateStatus} that says why the certificate must be renewed, or empty if renewal is not due. */
     public static Optional<String> renewalReason(X509Certificate certificate, Instant now) {
         if (!now.isBefore(expiry(certificate))) {
-            return Optional.of("expired on " + formatDate(expiry(certificate)));
+            return Optional.of(CertificateStatus.EXPIRED.stored() + formatDate(expiry(certificate)));
         } else if (now.isBefore(certificate.getNotBefore().toInstant())) {
-            return Optional.of(
-                    "not valid before " + formatDate(certificate.getNotBefore().toInstant()));
+            return Optional.of(CertificateStatus.NOT_YET_VALID.stored()
+                    + formatDate(certificate.getNotBefore().toInstant()));
         }
         return now.isBefore(renewalTime(certificate))
                 ? Optional.empty()
-                : Optional.of(ENDS_ON + formatDate(expiry(certificate)));
+                : Optional.of(CertificateStatus.EXPIRING.stored() + formatDate(expiry(certificate)));
     }
 
     /** Formats an instant as an ISO date in UTC. */

@@ -18,6 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
 record LegacyContainerSpec(String image, LegacyArguments arguments) {
 
     static final String RESTART_ALWAYS = "always";
+    private static final String NO_RESTART = " does not have the restart policy always";
+    private static final String UNSUPPORTED_FLAG = " has the unsupported flag ";
+    private static final String PORT_NOT_PUBLISHED = " does not publish its port";
 
     /** The bind mount of the host's certificate directory, at the path that docker-machine uses on systemd hosts. */
     static final String CERTIFICATES_BIND = "/etc/docker:/etc/docker";
@@ -90,23 +93,33 @@ record LegacyContainerSpec(String image, LegacyArguments arguments) {
 
     /**
      * Returns the ways in which a container deviates from the ones that skep creates, limited to those that no topology
-     * attribute can describe. The sentences become the value of the {@code unlike} attribute and are part of a saved
-     * plan's fingerprint, so their wording must not change.
+     * attribute can describe. The sentences become the value of the {@code unlike} attribute, which is part of a saved
+     * plan's fingerprint. So a new wording needs an entry in {@link #asOfEarlierReleases}.
      */
     static List<String> findDeviations(LegacyContainer existing) {
         List<String> deviations = new ArrayList<>();
         if (!existing.restartPolicy().equals(RESTART_ALWAYS)) {
-            deviations.add(existing.name() + " does not always start again");
+            deviations.add(existing.name() + NO_RESTART);
         }
-        existing.arguments().unsupportedFlags().forEach(flag -> deviations.add(existing.name() + " is told " + flag));
+        existing.arguments()
+                .unsupportedFlags()
+                .forEach(flag -> deviations.add(existing.name() + UNSUPPORTED_FLAG + flag));
         if (existing.role() == LegacyRole.MANAGER) {
             if (existing.arguments().tls() && !existing.certificatesMounted()) {
                 deviations.add(existing.name() + " has no certificates mounted");
             }
             if (!existing.publishedPorts().contains(existing.arguments().listenPort())) {
-                deviations.add(existing.name() + " has its port not published");
+                deviations.add(existing.name() + PORT_NOT_PUBLISHED);
             }
         }
         return deviations;
+    }
+
+    /** Returns a deviation in the words that skep 0.6.0 and earlier put into a fingerprint. */
+    static String asOfEarlierReleases(String deviation) {
+        return deviation
+                .replace(NO_RESTART, " does not always start again")
+                .replace(UNSUPPORTED_FLAG, " is told ")
+                .replace(PORT_NOT_PUBLISHED, " has its port not published");
     }
 }

@@ -3,6 +3,7 @@ package io.skep.swarm.legacy;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Listing;
 import io.skep.plans.core.model.Capabilities.OnHosts;
@@ -41,7 +42,7 @@ import java.util.stream.Collectors;
  * set up as {@code docker-machine create --swarm} did. Containers are recognized by skep's labels or, if adopted, by
  * their IDs.
  */
-public final class LegacyType implements ResourceType, Listing, Importing, OnHosts, Rehearsable {
+public final class LegacyType implements ResourceType, Diffing, Listing, Importing, OnHosts, Rehearsable {
 
     /** The resource kind in addresses. */
     public static final String KIND = Kinds.LEGACY_SWARM;
@@ -154,6 +155,14 @@ public final class LegacyType implements ResourceType, Listing, Importing, OnHos
             }
         }
         return resources;
+    }
+
+    @Override
+    public List<Entries> earlierForms(Entries observed) {
+        List<String> deviations = Values.textsOf(observed, LegacySpec.UNLIKE).stream()
+                .map(LegacyContainerSpec::asOfEarlierReleases)
+                .toList();
+        return List.of(observed.with(LegacySpec.UNLIKE, Values.texts(deviations)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -17,6 +18,7 @@ import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -182,6 +184,22 @@ class LegacyLifecycleTest {
                         "swarm-agent",
                         container -> ((ObjectNode) container.path("Config")).put("Image", "swarm:latest")),
                 "unlike");
+    }
+
+    @Test
+    void a_plan_of_an_earlier_release_still_matches_a_deviating_container() throws Exception {
+        fleet.context.run(create(AGENT));
+        containers.updateExternally(
+                "swarm-agent", container -> ((ObjectNode) container.at("/HostConfig/RestartPolicy")).put("Name", "no"));
+        RefreshTarget target = new RefreshTarget(A, Optional.of(AGENT), Optional.of(AGENT), fleet.context.outputs(A));
+
+        Entries observed = ((Observed.Present) type.read(fleet.context, target)).values();
+
+        assertThat(Values.textsOf(observed, "unlike"))
+                .containsExactly("swarm-agent does not have the restart policy always");
+        assertThat(type.earlierForms(observed))
+                .containsExactly(
+                        observed.with("unlike", Values.texts(List.of("swarm-agent does not always start again"))));
     }
 
     private void assertDriftRepaired(ResourceUpdateFixture plan, Runnable drift, String path) throws Exception {

@@ -1,17 +1,19 @@
 package io.skep.cli.health;
 
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.tls.AuthorityType;
+import io.skep.provision.tls.CertificateStatus;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.ServerCertificate;
-import io.skep.provision.tls.Validity;
 import io.skep.swarm.status.CertificateExpiry;
 import io.skep.swarm.status.NodeStatus;
 import java.time.Duration;
@@ -116,7 +118,7 @@ public record CertificateHealth(
                 status(address, cluster.observed(address))
                         .filter(status -> !status.equals(ServerCertificate.VALID))
                         .map(status -> problem(
-                                /* isError= */ kind == Purpose.ENGINE && !Validity.isEndingSoon(status),
+                                /* isError= */ kind == Purpose.ENGINE && !CertificateStatus.EXPIRING.matches(status),
                                 address.label(),
                                 describe(kind, address, status),
                                 remedies.apply())));
@@ -150,17 +152,26 @@ public record CertificateHealth(
         return BY_RESOURCE_KIND.containsKey(address.kind()) && (path.equals(CHECK) || path.equals("tls." + CHECK));
     }
 
+    /** Returns a difference as a plan shows it: in words, if it is one of a certificate's status. */
+    public static Difference inWords(Address address, Difference difference) {
+        if (isStatus(address, difference.path()) && difference.before() instanceof Value.Text(String status)) {
+            Value words = Values.text(CertificateStatus.describe(status));
+            return new Difference(difference.path(), words, difference.after(), difference.forcesReplacement());
+        }
+        return difference;
+    }
+
     private static String describe(Purpose kind, Address address, String status) {
         String subject = switch (kind) {
             case ENGINE -> "The certificate of the engine on " + address.label();
             case CLIENT -> "The certificate of client " + address.name();
             default -> "The certificate authority";
         };
-        // A stored status starts either with a verb, such as "ends" or "lacks", or with a word that needs "is" or a
-        // colon before it.
-        String predicate = status.matches("(ends|expired|lacks|trusts) .*")
-                ? " " + status.replaceFirst("^lacks ", "is missing ")
-                : (kind == Purpose.TLS_CA ? ": " : " is ") + status;
-        return subject + StatusWording.reword(predicate);
+        if (CertificateStatus.of(status)
+                .filter(CertificateStatus::startsWithVerb)
+                .isPresent()) {
+            return subject + " " + CertificateStatus.describe(status);
+        }
+        return subject + (kind == Purpose.TLS_CA ? ": " : " is ") + CertificateStatus.describe(status);
     }
 }

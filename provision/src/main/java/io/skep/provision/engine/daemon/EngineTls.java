@@ -16,6 +16,7 @@ import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.ListenAddress;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.tls.CertificateAuthority;
+import io.skep.provision.tls.CertificateStatus;
 import io.skep.provision.tls.IssuedCertificate;
 import io.skep.provision.tls.Pem;
 import io.skep.provision.tls.ServerCertificate;
@@ -106,7 +107,7 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
                 EngineSpec.CERTIFICATE,
                 Values.text(
                         certificateStatus.equals(ServerCertificate.VALID) && !verifiesClients
-                                ? "not asked of clients"
+                                ? CertificateStatus.CLIENTS_NOT_VERIFIED.stored()
                                 : certificateStatus));
         return new Entries(observed);
     }

@@ -1,6 +1,6 @@
 package io.skep.cli.view.plan;
 
-import io.skep.cli.health.StatusWording;
+import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
@@ -239,6 +239,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
     }
 
     private static List<DiffRow> rows(Change change, List<Difference> differences, Entries after) {
-        return DifferenceTree.toRows(StatusWording.differences(change.address(), differences), after);
+        List<Difference> shown = differences.stream()
+                .map(difference -> CertificateHealth.inWords(change.address(), difference))
+                .toList();
+        return DifferenceTree.toRows(shown, after);
     }
 }

@@ -4,6 +4,7 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.LocalMutex;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.tls.CertificateStatus;
 import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,7 +111,7 @@ public record StoreCertificates(MachineContext context) {
         try {
             return new StandaloneAuthority(readFile(certificate), "")
                     .renewalReason(context.commandContext().clock().now())
-                    .filter(problem -> problem.startsWith("expired"));
+                    .filter(CertificateStatus.EXPIRED::matches);
         } catch (IOException e) {
             throw MachineError.failed("cannot read " + certificate + ": " + e.getMessage());
         }
