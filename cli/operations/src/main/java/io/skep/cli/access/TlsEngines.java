@@ -1,9 +1,9 @@
 package io.skep.cli.access;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.warning.WarningLine;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.provision.tls.context.DockerContexts;
 import io.skep.provision.tls.context.TlsEngine;
 import io.skep.provision.tls.context.TlsEngineLookup;
@@ -24,12 +24,7 @@ public final class TlsEngines {
         return new TlsEngineLookup(
                 skep.dataDirectory(),
                 skep::displayPath,
-                warning -> skep.context().err().println(oneLine(warning)));
-    }
-
-    private static String oneLine(Diagnostic warning) {
-        return "Warning: " + warning.detail() + warning.hint().map(" "::concat).orElse("")
-                + warning.tag().map(tag -> " " + tag.label()).orElse("");
+                warning -> skep.context().err().println(WarningLine.of(warning)));
     }
 
     public static DockerContexts contexts(SkepCommand skep) {
