@@ -87,9 +87,6 @@ public final class FakeDriverContext implements ApplyContext {
     }
 
     @Override
-    public void progress(String line) {}
-
-    @Override
     public Instant now() {
         return Instant.EPOCH;
     }

@@ -24,6 +24,7 @@ import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public record RefreshView(
     }
 
     @Override
-    public void progress(String line) {
+    public void report(ProgressLine line) {
         context.listener().onEvent(new Event.ReadProgress(line));
     }
 
