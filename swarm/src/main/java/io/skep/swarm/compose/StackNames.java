@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,9 +18,6 @@ import java.util.Optional;
  *     block with that name as its label would have in the root module.
  */
 public record StackNames(Address stack) {
-
-    /** The label by which {@code docker stack} identifies the objects of a stack. */
-    public static final String NAMESPACE_LABEL = "com.docker.stack.namespace";
 
     /** The label in which {@code docker stack} notes a service's image as the Compose file has it. */
     public static final String IMAGE_LABEL = "com.docker.stack.image";
@@ -76,15 +74,10 @@ public record StackNames(Address stack) {
                 .orElseGet(() -> definition.nested("external").isPresent());
     }
 
-    /** Returns the string that a resource's configuration uses to refer to the resource at an address. */
-    public static String reference(Address address) {
-        return address.module().isEmpty() ? address.name() : address.toString();
-    }
-
     /** Returns the {@code labels} of a definition, plus the stack's namespace label. */
     public Entries labels(Mapping definition) {
         Map<String, String> labels = ComposeMerger.strings(definition, "labels");
-        labels.put(NAMESPACE_LABEL, namespace());
+        labels.put(OwnerLabels.STACK, namespace());
         return Values.textEntries(labels);
     }
 }

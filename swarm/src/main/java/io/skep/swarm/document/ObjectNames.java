@@ -11,4 +11,9 @@ public final class ObjectNames {
     public static String dockerName(Address address) {
         return address.dashedName().replaceAll("[^\\w.-]", "");
     }
+
+    /** Returns the string that a resource's configuration uses to refer to the resource at an address. */
+    public static String reference(Address address) {
+        return address.module().isEmpty() ? address.name() : address.toString();
+    }
 }

@@ -41,6 +41,9 @@ public final class OwnerLabels {
     /** Marks a container that exists only to protect its image from pruning. */
     public static final String IMAGE_KEEPER = "io.skep.image-keeper";
 
+    /** The label by which {@code docker stack} identifies the objects of a stack. */
+    public static final String STACK = "com.docker.stack.namespace";
+
     private static final String ALL_LABELS = "all_labels";
 
     private static final SpecReader<Removals> REMOVALS = SpecReader.of(Removals.class);

@@ -11,7 +11,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
-import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -104,7 +104,7 @@ public final class UnpinnedVolumes implements PlanCheck {
 
     /** Returns the name of a service's stack, unless that is in a module, where a reference has another form. */
     private static Optional<String> stackOf(Address service, Entries spec) {
-        return OpaqueValues.entry(spec.get("labels"), StackNames.NAMESPACE_LABEL) instanceof Value.Text(String name)
+        return OpaqueValues.entry(spec.get("labels"), OwnerLabels.STACK) instanceof Value.Text(String name)
                         && service.module().isEmpty()
                 ? Optional.of(name)
                 : Optional.empty();

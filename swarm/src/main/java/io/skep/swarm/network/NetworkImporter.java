@@ -8,9 +8,9 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.UnsupportedFields;
 import io.skep.swarm.engineapi.SwarmView;
 import java.math.BigInteger;
@@ -55,7 +55,7 @@ public final class NetworkImporter {
             body = body.with("gateway", Value.NOTHING);
         }
         boolean hasOwnPool = !cluster.addressPools().equals(List.of(FreeAddressPool.DOCKER_DEFAULT.toString()));
-        if ((network.labels().has(StackNames.NAMESPACE_LABEL) || hasOwnPool) && isAllocated(body, cluster)) {
+        if ((network.labels().has(OwnerLabels.STACK) || hasOwnPool) && isAllocated(body, cluster)) {
             body = body.with("subnet", Value.NOTHING);
         }
         if (OverlayMtu.recordedIn(network.labels()).isPresent()) {

@@ -12,8 +12,8 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ public final class RenamedStacks implements PlanCheck {
 
     /** Returns the Docker name of the stack that an object belongs to, according to its namespace label. */
     static Optional<String> namespaceOf(Entries spec) {
-        return Optional.ofNullable(LABELED.read(spec).labels().known().get(StackNames.NAMESPACE_LABEL));
+        return Optional.ofNullable(LABELED.read(spec).labels().known().get(OwnerLabels.STACK));
     }
 
     private static Optional<String> stackOf(String service, Entries spec) {

@@ -2,7 +2,7 @@ package io.skep.swarm.status;
 
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
@@ -48,7 +48,7 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
                     service.name(),
                     new ServiceDetails(
                             ServiceDocument.read(service.json(), Entries.NONE, networks, Map.of()),
-                            service.labels().path(StackNames.NAMESPACE_LABEL).asString(""),
+                            service.labels().path(OwnerLabels.STACK).asString(""),
                             waiting.contains(service.id())
                                     ? obstacles(service, nodes, tasks.getOrDefault(false, List.of()))
                                     : Map.of()));

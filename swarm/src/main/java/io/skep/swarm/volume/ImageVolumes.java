@@ -5,8 +5,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.HclLiterals;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
@@ -66,7 +66,7 @@ public record ImageVolumes(Map<Address, List<String>> uncovered, List<TaskFiles>
 
     /** Returns the warning for an uncovered path. {@code description} names the service. */
     public static Diagnostic warning(Address service, String description, ServiceSpec spec, String path) {
-        String stack = spec.labels().known().getOrDefault(StackNames.NAMESPACE_LABEL, "");
+        String stack = spec.labels().known().getOrDefault(OwnerLabels.STACK, "");
         String howToKeep = stack.isEmpty()
                 ? "Give the mount of a declared volume target = " + HclLiterals.string(path) + "."
                 : "Add anonymous_volumes = { " + stackEntry(stack, ObjectNames.dockerName(service), path)

@@ -3,7 +3,7 @@ package io.skep.swarm.volume;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Scripts;
-import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import java.nio.charset.StandardCharsets;
@@ -33,12 +33,7 @@ public final class SimulatedTaskFiles {
         ObjectNode answer = EngineJson.object()
                 .put("task", task.id())
                 .put("service", service)
-                .put(
-                        "stack",
-                        container
-                                .path("Labels")
-                                .path(StackNames.NAMESPACE_LABEL)
-                                .asString(""))
+                .put("stack", container.path("Labels").path(OwnerLabels.STACK).asString(""))
                 .put("volume", volume)
                 .put("path", path);
         for (JsonNode mount : container.path("Mounts")) {

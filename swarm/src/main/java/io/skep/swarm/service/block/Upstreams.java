@@ -12,7 +12,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -53,7 +52,7 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
         }
         List<String> references = Stream.concat(
                         ServiceSpec.of(service.spec()).plainNetworks().known().stream(),
-                        joined.stream().map(StackNames::reference))
+                        joined.stream().map(ObjectNames::reference))
                 .sorted()
                 .toList();
         SortedSet<Address> dependencies = new TreeSet<>(service.dependencies());

@@ -10,7 +10,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.secret.ContentKind;
 import java.time.Duration;
@@ -212,7 +212,7 @@ public record ServiceSpec(
 
     /** Returns whether the service comes from a Compose file, which cannot set skep's own fields. */
     public boolean isInStack() {
-        return labels.known().containsKey(StackNames.NAMESPACE_LABEL);
+        return labels.known().containsKey(OwnerLabels.STACK);
     }
 
     /** Returns the image, unless it is sensitive or unknown until apply. */

@@ -3,12 +3,12 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import io.skep.swarm.compose.yaml.YamlNumber;
+import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +82,7 @@ final class FileMountsConverter {
             service.reportError(section, "\"" + key + "\" is not defined in the top-level " + section + ".", location);
         }
         return declared.map(content -> service.stack().address(kind, key, content))
-                .map(address -> Values.text(StackNames.reference(address)));
+                .map(address -> Values.text(ObjectNames.reference(address)));
     }
 
     /**

@@ -5,9 +5,9 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.document.ObjectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,7 @@ final class NetworksConverter {
                 new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(service.name()));
         aliases.addAll(settings.texts("aliases"));
         service.draft().block("network", "networks", location).ifPresent(network -> {
-            network.put("source", Values.text(StackNames.reference(address)), "source", location)
+            network.put("source", Values.text(ObjectNames.reference(address)), "source", location)
                     .put(
                             "aliases",
                             Values.texts(aliases.stream().distinct().sorted().toList()),

@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.stack.adapt.AdaptDefaults;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class StackValues {
 
     private static Optional<String> stackOf(Entries values) {
         return values.get(LABELS) instanceof Entries labels
-                        && labels.get(StackNames.NAMESPACE_LABEL) instanceof Value.Text(String stack)
+                        && labels.get(OwnerLabels.STACK) instanceof Value.Text(String stack)
                 ? Optional.of(stack)
                 : Optional.empty();
     }
@@ -67,8 +68,7 @@ final class StackValues {
         if (!(values.get(attribute) instanceof Entries labels)) {
             return values;
         }
-        Entries own =
-                labels.with(StackNames.NAMESPACE_LABEL, Value.NOTHING).with(StackNames.IMAGE_LABEL, Value.NOTHING);
+        Entries own = labels.with(OwnerLabels.STACK, Value.NOTHING).with(StackNames.IMAGE_LABEL, Value.NOTHING);
         return values.with(attribute, own.entries().isEmpty() ? Value.NOTHING : own);
     }
 
