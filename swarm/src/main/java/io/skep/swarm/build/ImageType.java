@@ -22,8 +22,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,7 +39,6 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.manager.SwarmTeardown;
-import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,16 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     private record ArchiveSpec(Optional<String> file) {}
 
+    /** The one attribute of a service that this package reads, so that images do not depend on services. */
+    record ServiceImage(
+            MaybeKnown<String> image, @Named("image") Value rawImage) {
+        private static final SpecReader<ServiceImage> READER = SpecReader.of(ServiceImage.class);
+
+        static ServiceImage of(Entries service) {
+            return READER.read(service);
+        }
+    }
+
     private final BuilderSetup builderSetup;
     private final SwarmTeardown teardown;
 
@@ -72,7 +83,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     /** Returns the image that a service's spec names through an expression such as {@code image.app.name}. */
     static List<Address> referencedBy(Entries service) {
-        return OpaqueValues.origins(List.of(ServiceSpec.of(service).rawImage())).stream()
+        return OpaqueValues.origins(List.of(ServiceImage.of(service).rawImage())).stream()
                 .map(origin -> Address.parse(origin.resource()))
                 .filter(address -> address.is(KIND))
                 .distinct()
@@ -82,7 +93,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     /** Returns whether a service runs an image that skep builds. */
     public static boolean isUsedBy(Entries service) {
         return !referencedBy(service).isEmpty()
-                || new ImageName(ServiceSpec.of(service).image().known().orElse("")).isBuilt();
+                || new ImageName(ServiceImage.of(service).image().known().orElse("")).isBuilt();
     }
 
     /** Returns the value of {@code image.NAME.name}. */

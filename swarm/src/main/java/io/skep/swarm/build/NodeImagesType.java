@@ -40,7 +40,6 @@ import io.skep.swarm.image.Platform;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.SwarmTeardown;
-import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -119,7 +118,11 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         return context.isDeferred(images)
                 && context.dependencies(service).contains(images)
                 && ImageType.isUsedBy(spec)
-                && ServiceSpec.of(spec).image().known().filter(copied::contains).isEmpty();
+                && ImageType.ServiceImage.of(spec)
+                        .image()
+                        .known()
+                        .filter(copied::contains)
+                        .isEmpty();
     }
 
     /** Returns a host's platform. The host needs no engine yet. */

@@ -10,7 +10,6 @@ import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
-import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 
 /**
@@ -31,8 +30,9 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        String repository =
-                new ImageName(ServiceSpec.of(context.resolve(spec)).image().get()).repository();
+        String repository = new ImageName(
+                        ImageType.ServiceImage.of(context.resolve(spec)).image().get())
+                .repository();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
             ImageOutputs image = ImageOutputs.of(outputs);
             if (image.name()
