@@ -32,6 +32,11 @@ public final class OperandException extends RuntimeException {
         return new OperandException(summary, detail, operandIndex, null);
     }
 
+    /** Creates an exception about a function's argument at a zero-based index. */
+    public static OperandException invalidArgument(int index, String detail) {
+        return forOperand(index, "Invalid function argument", detail);
+    }
+
     /** Returns a copy with a hint that suggests a correction. */
     public OperandException withHint(@Nullable String newHint) {
         return new OperandException(summary, detail, operandIndex, newHint);

@@ -3,6 +3,7 @@ package io.skep.plans.text.eval.function;
 import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
@@ -77,7 +78,7 @@ final class ChoiceFunctions {
             boolean isTrue = !(item instanceof Value.Nothing)
                     && Conversions.toBool(item)
                             .orElseThrow(
-                                    () -> FunctionArguments.invalidArgument(0, "The elements must be true or false."))
+                                    () -> OperandException.invalidArgument(0, "The elements must be true or false."))
                             .truth();
             result = requireAll ? (result && isTrue) : (result || isTrue);
         }

@@ -4,6 +4,7 @@ import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.MAP;
 import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.eval.function.Function.FunctionParameter;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Unification;
@@ -52,7 +53,7 @@ final class ConversionFunctions {
             return value;
         }
         if (converted.isEmpty()) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0,
                     "Cannot convert the value to " + expected + ": it is " + ValuePrinter.describeType(value)
                             + (value instanceof Value.Text ? ", " + ValuePrinter.summarize(value) : "") + ".");
@@ -71,7 +72,7 @@ final class ConversionFunctions {
 
     private static List<Value> unify(List<Value> values) {
         return Unification.unify(values)
-                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements must have the same type."));
+                .orElseThrow(() -> OperandException.invalidArgument(0, "All elements must have the same type."));
     }
 
     private static Value toMap(FunctionArguments args) {

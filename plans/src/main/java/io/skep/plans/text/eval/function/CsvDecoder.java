@@ -127,6 +127,6 @@ final class CsvDecoder {
     }
 
     private OperandException syntaxError(String reason) {
-        return FunctionArguments.invalidArgument(0, "Invalid CSV on line " + line + ": " + reason + ".");
+        return OperandException.invalidArgument(0, "Invalid CSV on line " + line + ": " + reason + ".");
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.codec.OperandException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
@@ -66,14 +67,14 @@ final class DateFormatter {
                 return position + 1;
             }
         }
-        throw FunctionArguments.invalidArgument(0, "The format has an unclosed single quote.");
+        throw OperandException.invalidArgument(0, "The format has an unclosed single quote.");
     }
 
     private String formatSpecifier(String specifier) {
         return formatDate(specifier)
                 .or(() -> formatTime(specifier))
                 .or(() -> formatZone(specifier))
-                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                .orElseThrow(() -> OperandException.invalidArgument(
                         0,
                         "\"" + specifier
                                 + "\" is not a valid date format specifier. Put literal letters in single quotes."));

@@ -4,6 +4,7 @@ import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.hcl.codec.JsonEncoder;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.hcl.codec.YamlEncoder;
 import io.skep.plans.text.value.Value;
@@ -94,7 +95,7 @@ public final class EncodingFunctions {
             }
             return new Text(text.toString(StandardCharsets.UTF_8));
         } catch (IOException | IllegalArgumentException _) {
-            throw FunctionArguments.invalidArgument(0, "The string is not Base64 of data that gzip has compressed.");
+            throw OperandException.invalidArgument(0, "The string is not Base64 of data that gzip has compressed.");
         }
     }
 
@@ -102,7 +103,7 @@ public final class EncodingFunctions {
         try {
             return new Text(URLDecoder.decode(args.text(0), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException _) {
-            throw FunctionArguments.invalidArgument(0, "Each \"%\" must be followed by two hexadecimal digits.");
+            throw OperandException.invalidArgument(0, "Each \"%\" must be followed by two hexadecimal digits.");
         }
     }
 
@@ -114,10 +115,10 @@ public final class EncodingFunctions {
             bytes.get(copy);
             return base64(copy);
         } catch (CharacterCodingException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
         } catch (UnsupportedOperationException e) {
-            throw FunctionArguments.invalidArgument(1, charset.name() + " is supported only for decoding.");
+            throw OperandException.invalidArgument(1, charset.name() + " is supported only for decoding.");
         }
     }
 
@@ -125,10 +126,10 @@ public final class EncodingFunctions {
         try {
             return Charset.forName(args.text(1));
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
         } catch (IllegalArgumentException e) {
-            throw FunctionArguments.invalidArgument(1, "An encoding name is required, such as UTF-16LE.");
+            throw OperandException.invalidArgument(1, "An encoding name is required, such as UTF-16LE.");
         }
     }
 
@@ -136,15 +137,15 @@ public final class EncodingFunctions {
         String base64 = args.text(0).replace("\n", "").replace("\r", "");
         try {
             if (base64.length() % 4 != 0) {
-                throw FunctionArguments.invalidArgument(
+                throw OperandException.invalidArgument(
                         0, "Invalid Base64: the length must be padded with \"=\" to a multiple of 4.");
             }
             byte[] bytes = Base64.getDecoder().decode(base64);
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (IllegalArgumentException e) {
-            throw FunctionArguments.invalidArgument(0, "The string is not valid Base64.");
+            throw OperandException.invalidArgument(0, "The string is not valid Base64.");
         } catch (CharacterCodingException e) {
-            throw FunctionArguments.invalidArgument(0, "The decoded data is not valid " + charset.name() + " text.");
+            throw OperandException.invalidArgument(0, "The decoded data is not valid " + charset.name() + " text.");
         }
     }
 }

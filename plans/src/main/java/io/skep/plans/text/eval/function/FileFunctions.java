@@ -4,6 +4,7 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.Inspection;
 import io.skep.plans.text.value.Value;
@@ -116,7 +117,7 @@ final class FileFunctions {
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "Cannot read directory \"" + args.text(0) + "\": " + e.getMessage() + ".");
         }
         return new Unique(matches);
@@ -140,7 +141,7 @@ final class FileFunctions {
             } else if (c == '[') {
                 int end = glob.indexOf(']', position);
                 if (end < 0) {
-                    throw FunctionArguments.invalidArgument(1, "The pattern has an unclosed bracket.");
+                    throw OperandException.invalidArgument(1, "The pattern has an unclosed bracket.");
                 }
                 regex.append(glob.substring(position, end + 1).replace("\\", "\\\\"));
                 position = end;
@@ -160,7 +161,7 @@ final class FileFunctions {
         try {
             return Pattern.compile(regex.toString());
         } catch (PatternSyntaxException e) {
-            throw FunctionArguments.invalidArgument(1, "The pattern is not a valid glob, such as \"conf/**/*.json\".");
+            throw OperandException.invalidArgument(1, "The pattern is not a valid glob, such as \"conf/**/*.json\".");
         }
     }
 

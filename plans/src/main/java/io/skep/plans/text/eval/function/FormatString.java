@@ -76,7 +76,7 @@ final class FormatString {
         }
         output.append(format, position, format.length());
         if (usedCount < values.size()) {
-            throw FunctionArguments.invalidArgument(usedCount + 1, "The format string has no verb for this argument.");
+            throw OperandException.invalidArgument(usedCount + 1, "The format string has no verb for this argument.");
         }
         return output.toString();
     }
@@ -84,12 +84,12 @@ final class FormatString {
     private String renderVerb(Matcher verb) {
         String verbLetter = verb.group(5);
         if (verbLetter == null) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
         }
         if (verbLetter.equals("%")) {
             if (verb.group().length() > 2) {
-                throw FunctionArguments.invalidArgument(
+                throw OperandException.invalidArgument(
                         0,
                         "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
             }
@@ -97,7 +97,7 @@ final class FormatString {
         }
         int index = verb.group(4) == null ? nextIndex : parseBounded(verb.group(4)) - 1;
         if (index < 0 || index >= values.size()) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "There is no argument for \"" + verb.group() + "\" in the format string.");
         }
         nextIndex = index + 1;
@@ -145,7 +145,7 @@ final class FormatString {
             case 'g' -> formatGeneral(requireNumber(value, index), precision);
             case 'G' -> formatGeneral(requireNumber(value, index), precision).toUpperCase(Locale.ROOT);
             default ->
-                throw FunctionArguments.invalidArgument(0, "The format verb \"%" + verbLetter + "\" is not supported.");
+                throw OperandException.invalidArgument(0, "The format verb \"%" + verbLetter + "\" is not supported.");
         };
     }
 
@@ -244,7 +244,7 @@ final class FormatString {
     }
 
     private static OperandException typeMismatch(int index, String expected, Value value) {
-        return FunctionArguments.invalidArgument(
+        return OperandException.invalidArgument(
                 index + 1,
                 "The format verb requires " + expected + ", but the argument is " + ValuePrinter.describeType(value)
                         + ".");
@@ -253,7 +253,7 @@ final class FormatString {
     private static int parseBounded(String digits) {
         int number = digits.length() > 5 ? Integer.MAX_VALUE : Integer.parseInt(digits);
         if (number > MAX_WIDTH) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "A width, precision or index in the format string is greater than " + MAX_WIDTH + ".");
         }
         return number;

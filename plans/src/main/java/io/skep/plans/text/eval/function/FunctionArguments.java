@@ -21,7 +21,8 @@ record FunctionArguments(String function, List<Value> values) {
 
     static Value convert(FunctionParameter parameter, Value value, int index) {
         if (value instanceof Nothing && parameter.type() != ParameterType.NULLABLE) {
-            throw invalidArgument(index, "The argument \"" + parameter.name() + "\" must not be null.");
+            throw OperandException.invalidArgument(
+                    index, "The argument \"" + parameter.name() + "\" must not be null.");
         }
         Optional<? extends Value> converted = switch (parameter.type()) {
             case TEXT -> Conversions.toText(value);
@@ -32,16 +33,12 @@ record FunctionArguments(String function, List<Value> values) {
             case ANY, NULLABLE -> Optional.of(value);
         };
         if (converted.isEmpty()) {
-            throw invalidArgument(
+            throw OperandException.invalidArgument(
                     index,
                     "The argument \"" + parameter.name() + "\" must be "
                             + parameter.type().description() + ", but it is " + describe(value) + ".");
         }
         return converted.get();
-    }
-
-    static OperandException invalidArgument(int index, String detail) {
-        return OperandException.forOperand(index, "Invalid function argument", detail);
     }
 
     /** Creates an exception for a call that fails as a whole, rather than because of one argument. */
@@ -69,7 +66,7 @@ record FunctionArguments(String function, List<Value> values) {
         try {
             return number(index).intValueExact();
         } catch (ArithmeticException e) {
-            throw invalidArgument(index, "The number is too large for this argument.");
+            throw OperandException.invalidArgument(index, "The number is too large for this argument.");
         }
     }
 
@@ -88,7 +85,7 @@ record FunctionArguments(String function, List<Value> values) {
 
     private static String requireString(Value item, int index) {
         return Conversions.toText(item)
-                .orElseThrow(() -> invalidArgument(
+                .orElseThrow(() -> OperandException.invalidArgument(
                         index, "The elements must be strings, but one is " + ValuePrinter.describeType(item) + "."))
                 .text();
     }

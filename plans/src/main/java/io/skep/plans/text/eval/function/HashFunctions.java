@@ -2,6 +2,7 @@ package io.skep.plans.text.eval.function;
 
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.Digests;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
@@ -72,9 +73,8 @@ final class HashFunctions {
                 return namespace;
             }
         } catch (IllegalArgumentException e) {
-            throw FunctionArguments.invalidArgument(
-                    0, "The namespace must be a UUID or one of dns, url, oid and x500.");
+            throw OperandException.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
         }
-        throw FunctionArguments.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
+        throw OperandException.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
     }
 }

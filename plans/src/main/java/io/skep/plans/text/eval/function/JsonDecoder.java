@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
@@ -27,15 +28,15 @@ public final class JsonDecoder {
         try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw FunctionArguments.invalidArgument(0, "Invalid JSON: the string is empty.");
+                throw OperandException.invalidArgument(0, "Invalid JSON: the string is empty.");
             }
             Value value = decode(parser, first);
             if (parser.nextToken() != null) {
-                throw FunctionArguments.invalidArgument(0, "Invalid JSON: extra content follows the value.");
+                throw OperandException.invalidArgument(0, "Invalid JSON: extra content follows the value.");
             }
             return value;
         } catch (JacksonException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "Invalid JSON: " + stripParserDetails(e.getOriginalMessage()) + ".");
         }
     }
@@ -74,7 +75,7 @@ public final class JsonDecoder {
     private static Value readNumber(JsonParser parser) {
         BigDecimal number = parser.getDecimalValue();
         if (!Conversions.isWithinLimit(number)) {
-            throw FunctionArguments.invalidArgument(0, "A number in the JSON has too many digits.");
+            throw OperandException.invalidArgument(0, "A number in the JSON has too many digits.");
         }
         return new Numeric(number);
     }

@@ -6,6 +6,7 @@ import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
 
 import io.skep.plans.hcl.codec.Graphemes;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
@@ -92,7 +93,7 @@ final class ListFunctions {
             case Value.Unique(var members) -> Values.number(members.size());
             case Entries(var entries) -> Values.number(entries.size());
             case Numeric _, Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
-                throw FunctionArguments.invalidArgument(
+                throw OperandException.invalidArgument(
                         0,
                         "The argument \"value\" must be a list, a set, an object or a string, but it is "
                                 + ValuePrinter.describeType(args.get(0)) + ".");
@@ -168,7 +169,7 @@ final class ListFunctions {
     private static Value element(FunctionArguments args) {
         List<Value> list = args.list(0);
         if (list.isEmpty()) {
-            throw FunctionArguments.invalidArgument(0, "The list must not be empty.");
+            throw OperandException.invalidArgument(0, "The list must not be empty.");
         }
         return list.get(Math.floorMod(args.integer(1), list.size()));
     }
@@ -178,11 +179,11 @@ final class ListFunctions {
         int start = args.integer(1);
         int end = args.integer(2);
         if (start < 0 || start > end) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     1, "The start index must not be negative or greater than the end index.");
         }
         if (end > list.size()) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
         }
         return new Items(list.subList(start, end));
@@ -191,7 +192,7 @@ final class ListFunctions {
     private static Value chunkList(FunctionArguments args) {
         int size = args.integer(1);
         if (size < 0) {
-            throw FunctionArguments.invalidArgument(1, "The size must not be negative.");
+            throw OperandException.invalidArgument(1, "The size must not be negative.");
         }
         List<Value> list = args.list(0);
         if (size == 0) {
@@ -208,7 +209,7 @@ final class ListFunctions {
         return new Items(args.list(0).stream()
                 .filter(item -> !(item instanceof Value.Nothing))
                 .map(item -> Conversions.toText(item)
-                        .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be strings.")))
+                        .orElseThrow(() -> OperandException.invalidArgument(0, "The elements must be strings.")))
                 .filter(text -> !text.text().isEmpty())
                 .map(Value.class::cast)
                 .toList());
@@ -217,7 +218,7 @@ final class ListFunctions {
     private static Value one(FunctionArguments args) {
         List<Value> list = args.list(0);
         if (list.size() > 1) {
-            throw FunctionArguments.invalidArgument(0, "The argument must be a list or set with at most one element.");
+            throw OperandException.invalidArgument(0, "The argument must be a list or set with at most one element.");
         }
         return list.isEmpty() ? Value.NOTHING : list.getFirst();
     }
@@ -232,7 +233,7 @@ final class ListFunctions {
         List<Value> keysAndSearchSet = new ArrayList<>(args.list(1));
         keysAndSearchSet.addAll(args.list(2));
         List<Value> unified = Unification.unify(keysAndSearchSet)
-                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                .orElseThrow(() -> OperandException.invalidArgument(
                         2, "The search set must have the same element type as the keys."));
         Set<Value> searchSet = Set.copyOf(unified.subList(values.size(), unified.size()));
         List<Value> matches = new ArrayList<>();
@@ -246,12 +247,12 @@ final class ListFunctions {
 
     private static Value sum(FunctionArguments args) {
         if (args.list(0).isEmpty()) {
-            throw FunctionArguments.invalidArgument(0, "Cannot sum an empty list.");
+            throw OperandException.invalidArgument(0, "Cannot sum an empty list.");
         }
         BigDecimal sum = BigDecimal.ZERO;
         for (Value item : args.list(0)) {
             sum = sum.add(Conversions.toNumber(item)
-                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be numbers."))
+                    .orElseThrow(() -> OperandException.invalidArgument(0, "The elements must be numbers."))
                     .number());
         }
         if (!Conversions.isWithinLimit(sum)) {
@@ -266,7 +267,7 @@ final class ListFunctions {
         boolean descending = limit.compareTo(first) < 0;
         BigDecimal step = args.count() == 3 ? args.number(2) : descending ? BigDecimal.ONE.negate() : BigDecimal.ONE;
         if (step.signum() == 0 || (descending != (step.signum() < 0) && limit.compareTo(first) != 0)) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     2, "The step must be nonzero and move from the first number toward the limit.");
         }
         List<Value> numbers = new ArrayList<>();

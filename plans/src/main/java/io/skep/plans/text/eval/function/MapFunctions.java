@@ -5,6 +5,7 @@ import static io.skep.plans.text.eval.function.ParameterType.MAP;
 import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.NameSuggester;
@@ -55,7 +56,7 @@ final class MapFunctions {
         if (args.count() == 3) {
             return args.get(2);
         }
-        throw FunctionArguments.invalidArgument(
+        throw OperandException.invalidArgument(
                         1, "This object has no element " + ValuePrinter.quote(key) + ", and no default was given.")
                 .withHint(NameSuggester.hint(key, args.map(0).keySet()).orElse(null));
     }
@@ -67,7 +68,7 @@ final class MapFunctions {
                 case Entries entries -> merged.overlaidWith(entries);
                 case Value.Nothing _ -> merged;
                 case Value other ->
-                    throw FunctionArguments.invalidArgument(
+                    throw OperandException.invalidArgument(
                             index,
                             "The argument \"maps\" must be an object, but it is " + ValuePrinter.describeType(other)
                                     + ".");
@@ -82,11 +83,11 @@ final class MapFunctions {
         TreeMap<String, List<Value>> transposed = new TreeMap<>();
         args.map(0).forEach((key, list) -> {
             List<Value> items = Conversions.toList(list)
-                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."));
+                    .orElseThrow(() -> OperandException.invalidArgument(0, "The elements must be lists of strings."));
             for (Value item : items) {
                 String text = Conversions.toText(item)
                         .orElseThrow(
-                                () -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."))
+                                () -> OperandException.invalidArgument(0, "The elements must be lists of strings."))
                         .text();
                 transposed.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }

@@ -3,6 +3,7 @@ package io.skep.plans.text.eval.function;
 import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
@@ -49,7 +50,7 @@ final class NetworkFunctions {
         return Cidr.parse(text)
                 .filter(block -> block.isIpv6()
                         || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
-                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                .orElseThrow(() -> OperandException.invalidArgument(
                         0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
     }
 
@@ -57,7 +58,7 @@ final class NetworkFunctions {
         BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     1, "The prefix " + args.text(0) + " has no host number " + number + ".");
         }
         return prefix.address(offset);
@@ -67,14 +68,14 @@ final class NetworkFunctions {
         Cidr prefix = parsePrefix(args);
         return new Value.Bool(prefix.contains(Cidr.parseBlockOrAddress(args.text(1))
                 .filter(inner -> inner.isIpv6() == prefix.isIpv6())
-                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                .orElseThrow(() -> OperandException.invalidArgument(
                         1, "The value must be an address or a prefix of the same IP version."))));
     }
 
     private static Value netmask(FunctionArguments args) {
         Cidr prefix = parsePrefix(args);
         if (prefix.isIpv6()) {
-            throw FunctionArguments.invalidArgument(0, "Only IPv4 prefixes have a netmask.");
+            throw OperandException.invalidArgument(0, "Only IPv4 prefixes have a netmask.");
         }
         BigInteger ones = BigInteger.ONE.shiftLeft(prefix.bits()).subtract(BigInteger.ONE);
         return new Text(new Cidr(ones, prefix.bits(), prefix.prefixLength()).address(BigInteger.ZERO));
@@ -83,11 +84,11 @@ final class NetworkFunctions {
     private static Cidr subnet(Cidr prefix, int newBits, BigInteger number) {
         int hostBits = prefix.hostBits() - newBits;
         if (newBits < 0 || hostBits < 0) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     1, "The prefix " + prefix.toCompressedString() + " cannot be extended by " + newBits + " bits.");
         }
         if (number.signum() < 0 || number.bitLength() > newBits) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     2, "A prefix extension of " + newBits + " bits has no subnet number " + number + ".");
         }
         BigInteger network = prefix.network().add(number.shiftLeft(hostBits));
@@ -102,7 +103,7 @@ final class NetworkFunctions {
         for (int index = 1; index < args.count(); index++) {
             int hostBits = prefix.hostBits() - args.integer(index);
             if (hostBits < 0 || args.integer(index) < 1) {
-                throw FunctionArguments.invalidArgument(
+                throw OperandException.invalidArgument(
                         index,
                         "The prefix " + prefix.toCompressedString() + " cannot be extended by this number of bits.");
             }
@@ -110,7 +111,7 @@ final class NetworkFunctions {
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw FunctionArguments.invalidArgument(
+                throw OperandException.invalidArgument(
                         index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
             }
             subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - hostBits).toCompressedString()));

@@ -4,6 +4,7 @@ import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Numeric;
@@ -85,24 +86,24 @@ final class NumberFunctions {
     private static Value parseInt(FunctionArguments args) {
         int base = args.integer(1);
         if (base < Character.MIN_RADIX || base > MAX_BASE) {
-            throw FunctionArguments.invalidArgument(1, "The base must be between 2 and " + MAX_BASE + ".");
+            throw OperandException.invalidArgument(1, "The base must be between 2 and " + MAX_BASE + ".");
         }
         String text = args.text(0);
         String digits = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
         if (digits.isEmpty() || digits.length() > Conversions.MAX_DIGITS) {
-            throw FunctionArguments.invalidArgument(0, "The string is not a whole number in base " + base + ".");
+            throw OperandException.invalidArgument(0, "The string is not a whole number in base " + base + ".");
         }
         BigInteger number = BigInteger.ZERO;
         for (int index = 0; index < digits.length(); index++) {
             int digit = digitValue(digits.charAt(index), base);
             if (digit < 0 || digit >= base) {
-                throw FunctionArguments.invalidArgument(0, "The string is not a whole number in base " + base + ".");
+                throw OperandException.invalidArgument(0, "The string is not a whole number in base " + base + ".");
             }
             number = number.multiply(BigInteger.valueOf(base)).add(BigInteger.valueOf(digit));
         }
         BigDecimal signed = new BigDecimal(text.startsWith("-") ? number.negate() : number);
         if (!Conversions.isWithinLimit(signed)) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "The number has more than " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(signed);

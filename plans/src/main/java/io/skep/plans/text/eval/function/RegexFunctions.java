@@ -5,6 +5,7 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.RegexSize;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Value;
@@ -106,23 +107,23 @@ final class RegexFunctions {
 
     private static Pattern compile(String text, int argumentIndex) {
         if (text.length() > MAX_PATTERN_LENGTH) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     argumentIndex, "A regular expression can have at most " + MAX_PATTERN_LENGTH + " characters.");
         }
         if (RegexSize.estimate(text) > MAX_EXPANDED_SIZE) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     argumentIndex, "The regular expression is too large once its counted repetitions are expanded.");
         }
         Pattern pattern;
         try {
             pattern = Pattern.compile(NAMED_GROUP_START.matcher(text).replaceAll("(?P<"));
         } catch (PatternSyntaxException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     argumentIndex, "Invalid regular expression: " + e.getDescription() + ".");
         }
         int namedGroupCount = pattern.namedGroups().size();
         if (argumentIndex == 0 && namedGroupCount > 0 && namedGroupCount != pattern.groupCount()) {
-            throw FunctionArguments.invalidArgument(argumentIndex, "A pattern cannot mix named and unnamed groups.");
+            throw OperandException.invalidArgument(argumentIndex, "A pattern cannot mix named and unnamed groups.");
         }
         return pattern;
     }

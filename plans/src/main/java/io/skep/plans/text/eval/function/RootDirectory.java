@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.Inspection;
 import io.skep.plans.text.UserFiles;
@@ -29,7 +30,7 @@ record RootDirectory(Path path, Outside outside) {
             Path parsed = outside.locate(pathText).orElseGet(() -> Path.of(expandHome(pathText)));
             return parsed.isAbsolute() ? parsed : path.resolve(parsed).normalize();
         } catch (InvalidPathException e) {
-            throw FunctionArguments.invalidArgument(0, "The path is invalid: " + e.getReason() + ".");
+            throw OperandException.invalidArgument(0, "The path is invalid: " + e.getReason() + ".");
         }
     }
 
@@ -37,8 +38,7 @@ record RootDirectory(Path path, Outside outside) {
     static String expandHome(String pathText) {
         if (!pathText.equals("~") && !pathText.startsWith("~/")) {
             if (pathText.startsWith("~")) {
-                throw FunctionArguments.invalidArgument(
-                        0, "\"~\" can refer only to your own home directory, as in ~/.");
+                throw OperandException.invalidArgument(0, "\"~\" can refer only to your own home directory, as in ~/.");
             }
             return pathText;
         }
@@ -55,17 +55,16 @@ record RootDirectory(Path path, Outside outside) {
         Path file = Inspection.dependOn(resolve(pathText));
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                throw FunctionArguments.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");
+                throw OperandException.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");
             }
             if (Files.exists(file)) {
                 ValueLimits.checkStringLength(Files.size(file));
             }
             return UserFiles.readBytes(file);
         } catch (NoSuchFileException e) {
-            throw FunctionArguments.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");
+            throw OperandException.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");
         } catch (IOException e) {
-            throw FunctionArguments.invalidArgument(
-                    0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
+            throw OperandException.invalidArgument(0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
         }
     }
 
@@ -85,7 +84,7 @@ record RootDirectory(Path path, Outside outside) {
         try {
             return UserFiles.decode(bytes);
         } catch (CharacterCodingException e) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     0, "The file is not UTF-8 text. Use filebase64 to read binary files.");
         }
     }

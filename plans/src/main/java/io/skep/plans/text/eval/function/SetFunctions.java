@@ -2,6 +2,7 @@ package io.skep.plans.text.eval.function;
 
 import static io.skep.plans.text.eval.function.ParameterType.LIST;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
@@ -77,7 +78,7 @@ final class SetFunctions {
     private static List<Value> unify(List<Value> items) {
         return Unification.unify(items)
                 .orElseThrow(
-                        () -> FunctionArguments.invalidArgument(0, "All elements of a set must have the same type."));
+                        () -> OperandException.invalidArgument(0, "All elements of a set must have the same type."));
     }
 
     private static Value product(FunctionArguments args) {

@@ -5,6 +5,7 @@ import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.hcl.codec.Graphemes;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -122,7 +123,7 @@ final class StringFunctions {
     private static Value indent(FunctionArguments args) {
         int spaces = args.integer(0);
         if (spaces < 0) {
-            throw FunctionArguments.invalidArgument(0, "The number of spaces must not be negative.");
+            throw OperandException.invalidArgument(0, "The number of spaces must not be negative.");
         }
         ValueLimits.checkStringLength(
                 (long) spaces * args.text(1).lines().count() + args.text(1).length());

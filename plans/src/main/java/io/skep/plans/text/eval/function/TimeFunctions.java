@@ -2,6 +2,7 @@ package io.skep.plans.text.eval.function;
 
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.math.BigDecimal;
@@ -67,9 +68,9 @@ final class TimeFunctions {
                 return OffsetDateTime.parse(text);
             }
         } catch (DateTimeException e) {
-            throw FunctionArguments.invalidArgument(index, "The timestamp " + text + " is not a valid date and time.");
+            throw OperandException.invalidArgument(index, "The timestamp " + text + " is not a valid date and time.");
         }
-        throw FunctionArguments.invalidArgument(
+        throw OperandException.invalidArgument(
                 index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
     }
 
@@ -80,9 +81,9 @@ final class TimeFunctions {
                 return OUTPUT_FORMAT.format(sum);
             }
         } catch (DateTimeException | ArithmeticException e) {
-            throw FunctionArguments.invalidArgument(1, "The result is outside the years 0 to 9999.");
+            throw OperandException.invalidArgument(1, "The result is outside the years 0 to 9999.");
         }
-        throw FunctionArguments.invalidArgument(1, "The result is outside the years 0 to 9999.");
+        throw OperandException.invalidArgument(1, "The result is outside the years 0 to 9999.");
     }
 
     /** Parses a duration such as {@code -1h30m} or {@code 1.5h}. {@code 0} needs no unit. */
@@ -102,7 +103,7 @@ final class TimeFunctions {
         if (position == 0
                 || position < unsigned.length()
                 || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw FunctionArguments.invalidArgument(
+            throw OperandException.invalidArgument(
                     1,
                     "Invalid duration. Use a value such as \"1h30m\" or \"-10s\", with the units h, m, s, ms, us and ns.");
         }

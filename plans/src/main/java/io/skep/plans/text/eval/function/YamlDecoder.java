@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.hcl.data.YamlInput;
 import io.skep.plans.text.value.Conversions;
@@ -37,16 +38,16 @@ final class YamlDecoder {
         ValueLimits.checkStringLength(yaml.length());
         try {
             if (yaml.isBlank()) {
-                throw FunctionArguments.invalidArgument(0, "Invalid YAML: the string is empty.");
+                throw OperandException.invalidArgument(0, "Invalid YAML: the string is empty.");
             }
             return new YamlDecoder().decode(YamlInput.load(yaml, schema));
         } catch (YamlInput.NestingTooDeepException e) {
-            throw FunctionArguments.invalidArgument(0, "The YAML is " + e.getMessage() + ".");
+            throw OperandException.invalidArgument(0, "The YAML is " + e.getMessage() + ".");
         } catch (MarkedYamlEngineException e) {
             int line = YamlInput.line(e.getProblemMark());
-            throw FunctionArguments.invalidArgument(0, "Invalid YAML on line " + line + ": " + e.getProblem() + ".");
+            throw OperandException.invalidArgument(0, "Invalid YAML on line " + line + ": " + e.getProblem() + ".");
         } catch (YamlEngineException | NumberFormatException e) {
-            throw FunctionArguments.invalidArgument(0, "The string is not valid YAML 1.2.");
+            throw OperandException.invalidArgument(0, "The string is not valid YAML 1.2.");
         }
     }
 
@@ -69,20 +70,20 @@ final class YamlDecoder {
             case List<?> list -> list(list);
             case Map<?, ?> map -> map(map);
             case Optional<?> optional -> decode(optional.orElse(null));
-            default -> throw FunctionArguments.invalidArgument(0, "The YAML contains a value of an unsupported type.");
+            default -> throw OperandException.invalidArgument(0, "The YAML contains a value of an unsupported type.");
         };
     }
 
     private static Value decimal(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
-            throw FunctionArguments.invalidArgument(0, "The YAML contains infinity or NaN, which are not supported.");
+            throw OperandException.invalidArgument(0, "The YAML contains infinity or NaN, which are not supported.");
         }
         return number(new BigDecimal(Double.toString(number)));
     }
 
     private static Value number(BigDecimal number) {
         if (!Conversions.isWithinLimit(number)) {
-            throw FunctionArguments.invalidArgument(0, "The YAML contains a number with too many digits.");
+            throw OperandException.invalidArgument(0, "The YAML contains a number with too many digits.");
         }
         return new Numeric(number);
     }
@@ -100,14 +101,14 @@ final class YamlDecoder {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (entry.getKey() == TerraformYamlSchema.Key.MERGE) {
                 if (!(decode(entry.getValue()) instanceof Entries merged)) {
-                    throw FunctionArguments.invalidArgument(0, "The value of the YAML key \"<<\" must be one mapping.");
+                    throw OperandException.invalidArgument(0, "The value of the YAML key \"<<\" must be one mapping.");
                 }
                 entries.putAll(merged.entries());
                 continue;
             }
             String key = Conversions.toText(decode(entry.getKey()))
                     .orElseThrow(
-                            () -> FunctionArguments.invalidArgument(0, "The YAML contains a key that is not a string."))
+                            () -> OperandException.invalidArgument(0, "The YAML contains a key that is not a string."))
                     .text();
             entries.put(key, decode(entry.getValue()));
         }
