@@ -26,6 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record SwarmVolume(JsonNode json) implements SwarmObject {
     static final String ID = "volume_id";
 
+    /** The first version of the Engine API that has cluster volumes. */
+    static final String MIN_API_VERSION = "1.42";
+
     private static final int MAX_ATTEMPTS = 6;
 
     /** Lists an engine's local volumes and, on a manager, the cluster volumes. */
@@ -39,7 +42,7 @@ public record SwarmVolume(JsonNode json) implements SwarmObject {
 
     /** Lists all cluster volumes, without the manager's local ones. An engine that is too old has none. */
     static List<SwarmVolume> list(EngineReader manager) throws RemoteException, InterruptedException {
-        if (manager.version().compareTo(ApiVersion.parse(VolumeSpec.MIN_API_VERSION)) < 0) {
+        if (manager.version().compareTo(ApiVersion.parse(MIN_API_VERSION)) < 0) {
             return List.of();
         }
         return listAll(manager).stream().filter(SwarmVolume::isClusterVolume).toList();

@@ -43,9 +43,6 @@ public record VolumeSpec(
         List<Segments> requisite,
         List<Segments> preferred) {
 
-    /** The first version of the Engine API that has cluster volumes. */
-    static final String MIN_API_VERSION = "1.42";
-
     private static final Type TEXT = new Type.Text();
     private static final Type MAP = new Type.MapOf(TEXT, /* shared= */ false);
 
@@ -104,7 +101,7 @@ public record VolumeSpec(
                                     TEXT,
                                     "The CSI plugin that creates a cluster volume. Required unless host is set.")
                             .replacing()
-                            .since(MIN_API_VERSION),
+                            .since(SwarmVolume.MIN_API_VERSION),
                     defaulted("options", MAP, Entries.NONE, "Options for the plugin.")
                             .replacing(),
                     optional("group", TEXT, "The volume group. Volumes in one group are interchangeable.")
