@@ -8,10 +8,13 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +32,7 @@ public final class FakeHostContext implements PreflightContext {
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> labeledLines = Collections.synchronizedList(new ArrayList<>());
     private final List<Diagnostic> warnings = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
@@ -155,9 +159,15 @@ public final class FakeHostContext implements PreflightContext {
         return "act-" + stepNumber;
     }
 
+    /** Returns the reported lines as a terminal shows them, with the IDs of the warnings. */
+    public String shownText() {
+        return String.join("\n", labeledLines);
+    }
+
     @Override
-    public void progress(String line) {
-        progressLines.add(line);
+    public void report(ProgressLine line) {
+        progressLines.add(line.text());
+        labeledLines.add(line.labeledText());
     }
 
     @Override
@@ -194,6 +204,11 @@ public final class FakeHostContext implements PreflightContext {
     @Override
     public Path dataDirectory() {
         return directory.resolve(".skep");
+    }
+
+    @Override
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
     }
 
     @Override

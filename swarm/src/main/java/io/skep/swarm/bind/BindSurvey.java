@@ -1,5 +1,7 @@
 package io.skep.swarm.bind;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.survey.Survey;
@@ -10,7 +12,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.nio.charset.StandardCharsets;
@@ -55,9 +56,7 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
         if (!sources.isEmpty()) {
             List<Address> hosts = scope.desired().apply(Kinds.NODE).keySet().stream()
                     .map(Address::host)
-                    .filter(host -> context.observed(host) instanceof Observed.Present
-                            && !context.observed(host).isStopped()
-                            && !(context.observed(host.engine()) instanceof Observed.Unreachable))
+                    .filter(host -> context.reachability(host).isReadable())
                     .toList();
             List<Optional<Set<String>>> answers =
                     FanOut.map(hosts, scope.parallelism(), host -> ask(context, host, sources));
@@ -74,7 +73,8 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
         try {
             return Optional.of(missingIn(context.connectReadOnly(host).query(command(sources)), sources));
         } catch (RemoteException | UserError e) {
-            context.progress("warning: the bind sources on " + host.label() + " were not checked: " + e.getMessage());
+            context.warnNow(
+                    CHECK_SKIPPED, "the bind sources on " + host.label() + " were not checked: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -1,16 +1,18 @@
 package io.skep.swarm.build;
 
+import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
-import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 
 /**
@@ -31,8 +33,9 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        String repository =
-                new ImageName(ServiceSpec.of(context.resolve(spec)).image().get()).repository();
+        String repository = new ImageName(
+                        ImageType.ServiceImage.of(context.resolve(spec)).image().get())
+                .repository();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
             ImageOutputs image = ImageOutputs.of(outputs);
             if (image.name()
@@ -47,7 +50,10 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
     private static void prune(ApplyContext context, String repository, ImagePruner.Retained retained)
             throws InterruptedException {
         for (EngineLocation node : NodeImagesType.locations(context)) {
-            if (node.host().filter(context::isSilent).isPresent()) {
+            if (node.host()
+                    .map(context::reachability)
+                    .filter(Reachability::isSilent)
+                    .isPresent()) {
                 // The node prunes its images when it gets the ones that it has missed.
                 continue;
             }
@@ -57,8 +63,9 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
                 node.reader(context).version();
                 new ImagePruner(context, node.api(context)).prune(repository, retained);
             } catch (RemoteException e) {
-                context.progress(
-                        "warning: old images stay on " + node.label() + " until the next rollout: " + ErrorText.of(e));
+                context.warnNow(
+                        CLEANUP_INCOMPLETE,
+                        "old images stay on " + node.label() + " until the next rollout: " + ErrorText.of(e));
             }
         }
     }

@@ -13,10 +13,13 @@ import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +42,7 @@ public class FakeSwarmContext implements ApplyContext {
     private final TreeMap<Address, Entries> outputs = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> labeledLines = Collections.synchronizedList(new ArrayList<>());
     private final List<Runnable> pauseActions = new ArrayList<>();
     private final TreeMap<String, RegistryCredentials> registryCredentials = new TreeMap<>();
     private final TreeMap<Address, Entries> plannedSpecs = new TreeMap<>();
@@ -187,6 +191,11 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
+    public Reachability reachability(Address host) {
+        return Observations.reachability(observed(host), observed(host.engine()));
+    }
+
+    @Override
     public SortedMap<Address, Entries> outputs(String kind) {
         TreeMap<Address, Entries> result = new TreeMap<>();
         outputs.forEach((address, entries) -> {
@@ -244,9 +253,15 @@ public class FakeSwarmContext implements ApplyContext {
         return "step";
     }
 
+    /** Returns the reported lines as a terminal shows them, with the IDs of the warnings. */
+    public String shownText() {
+        return String.join("\n", labeledLines);
+    }
+
     @Override
-    public void progress(String line) {
-        lines.add(line);
+    public void report(ProgressLine line) {
+        lines.add(line.text());
+        labeledLines.add(line.labeledText());
     }
 
     @Override

@@ -44,6 +44,7 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.cluster.NewUnlockKey;
@@ -347,7 +348,7 @@ public final class ApplyWorkflow {
     }
 
     /** Writes the hosts' current addresses into skep's SSH configuration and Docker contexts. */
-    private static void updateClientFiles(CommandSession session, State state) {
+    public static void updateClientFiles(CommandSession session, State state) {
         try {
             new SshConfig(session.skep()).write(state);
             TlsEngines.contexts(session.skep()).sync(state, TlsEngines.lookup(session.skep()));
@@ -394,7 +395,7 @@ public final class ApplyWorkflow {
 
         @Override
         public void progress(String text) {
-            reporter.display().onEvent(new Event.ReadProgress(text));
+            reporter.display().onEvent(new Event.ReadProgress(ProgressLine.activity(text)));
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.skep.cli.view.plan;
 
-import io.skep.cli.health.StatusWording;
+import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
@@ -148,7 +148,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         if (metadata.moves().containsKey(update.address())) {
             return "";
         }
-        return Diffing.of(types.of(update.address())).updatesExisting()
+        // After skep recover, a host is updated once, because a refresh cannot see all of its settings.
+        return update.address().is(Kinds.HOST)
+                        || Diffing.of(types.of(update.address())).updatesExisting()
                 ? "skep takes it over, or its last change did not succeed"
                 : "its last change did not succeed; this checks that it works again";
     }
@@ -239,6 +241,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
     }
 
     private static List<DiffRow> rows(Change change, List<Difference> differences, Entries after) {
-        return DifferenceTree.toRows(StatusWording.differences(change.address(), differences), after);
+        List<Difference> shown = differences.stream()
+                .map(difference -> CertificateHealth.inWords(change.address(), difference))
+                .toList();
+        return DifferenceTree.toRows(shown, after);
     }
 }
