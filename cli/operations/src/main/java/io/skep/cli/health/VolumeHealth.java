@@ -8,6 +8,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
@@ -104,7 +105,7 @@ public record VolumeHealth(
                     drills = Optional.of(BackupRecord.readDrills(context, host, volume.name()));
                 }
             } catch (RemoteException e) {
-                context.warnNow(CHECK_SKIPPED, e.getMessage());
+                context.warnNow(CHECK_SKIPPED, FailureMessage.of(e));
             }
         }
         String zone = spec.map(BackupSpec::timeZone).orElse(Cron.DEFAULT_ZONE);
