@@ -5,25 +5,10 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.command.MachineActiveCommand;
-import io.skep.cli.machine.command.MachineConfigCommand;
+import io.skep.cli.machine.command.MachineCommands;
 import io.skep.cli.machine.command.MachineCreateCommand;
-import io.skep.cli.machine.command.MachineEnvCommand;
-import io.skep.cli.machine.command.MachineInspectCommand;
-import io.skep.cli.machine.command.MachineLsCommand;
-import io.skep.cli.machine.command.MachineMountCommand;
-import io.skep.cli.machine.command.MachinePowerCommand;
-import io.skep.cli.machine.command.MachinePropertyCommand;
-import io.skep.cli.machine.command.MachineProvisionCommand;
-import io.skep.cli.machine.command.MachineRegenerateCertsCommand;
-import io.skep.cli.machine.command.MachineRmCommand;
-import io.skep.cli.machine.command.MachineScpCommand;
-import io.skep.cli.machine.command.MachineSshCommand;
-import io.skep.cli.machine.command.MachineUpgradeCommand;
-import io.skep.cli.machine.command.MachineVersionCommand;
 import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.machine.invocation.MachineCommand;
-import io.skep.cli.machine.invocation.MachineCommand.Help;
 import io.skep.cli.machine.invocation.MachineHelp;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.plans.failure.UserError;
@@ -70,32 +55,6 @@ public final class DockerMachine {
             MachineFlag.bool("help", "Show help").withShortName("h"),
             MachineFlag.bool("version", "Print the version").withShortName("v"));
 
-    /** All commands, in the order in which the help shows them. */
-    private static final List<MachineCommand> COMMANDS = List.of(
-            new MachineActiveCommand(),
-            new MachineConfigCommand(),
-            new MachineCreateCommand(),
-            new MachineEnvCommand(),
-            new MachineInspectCommand(),
-            new MachinePropertyCommand(
-                    new Help("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names.")),
-            new MachinePowerCommand(MachinePowerCommand.PowerOperation.KILL),
-            new MachineLsCommand(),
-            new MachineProvisionCommand(),
-            new MachineRegenerateCertsCommand(),
-            new MachinePowerCommand(MachinePowerCommand.PowerOperation.RESTART),
-            new MachineRmCommand(),
-            new MachineSshCommand(),
-            new MachineScpCommand(),
-            new MachineMountCommand(),
-            new MachinePowerCommand(MachinePowerCommand.PowerOperation.START),
-            new MachinePropertyCommand(
-                    new Help("status", "Get the status of a machine", "Argument is a machine name.")),
-            new MachinePowerCommand(MachinePowerCommand.PowerOperation.STOP),
-            new MachineUpgradeCommand(),
-            new MachinePropertyCommand(new Help("url", "Get the URL of a machine", "Argument is a machine name.")),
-            new MachineVersionCommand());
-
     private final String program;
     private final CommandContext context;
     private final Optional<Path> topologyDirectory;
@@ -117,7 +76,7 @@ public final class DockerMachine {
 
     /** Prints the global flags and the list of commands. */
     public static void printHelp(String program, CommandContext context) {
-        new MachineHelp(context.out(), program).printOverview(GLOBAL_FLAGS, COMMANDS);
+        new MachineHelp(context.out(), program).printOverview(GLOBAL_FLAGS, MachineCommands.ALL);
     }
 
     /** Runs the command that the arguments name and returns the exit code. */
@@ -139,7 +98,7 @@ public final class DockerMachine {
         }
         boolean isHelpCommand = commandAndArgs.getFirst().equals("help");
         String name = isHelpCommand ? commandAndArgs.get(1) : commandAndArgs.getFirst();
-        Optional<MachineCommand> command = findCommand(name);
+        Optional<MachineCommand> command = MachineCommands.named(name);
         if (command.isEmpty()) {
             context.err()
                     .println(program + ": '" + name + "' is not a " + program + " command. See '" + program
@@ -161,16 +120,17 @@ public final class DockerMachine {
         flags.add(MachineFlag.bool("help", "show help").withShortName("h"));
         try {
             boolean helpRequested = !args.isEmpty() && HELP_FLAGS.contains(args.getFirst());
-            if (command instanceof MachineCreateCommand create && !helpRequested) {
+            if (command.equals(MachineCommands.CREATE) && !helpRequested) {
                 ParsedArguments unparsed = ParsedArguments.unparsed(args, context.environment());
-                flags.addAll(create.selectDriver(new MachineInvocation(
+                flags.addAll(MachineCreateCommand.selectDriver(new MachineInvocation(
                                 program, globals, command, unparsed, commandLine, context, topologyDirectory, skep))
                         .flags());
             }
-            ParsedArguments arguments = command.parsesFlags() || helpRequested
+            boolean parsesFlags = !command.equals(MachineCommands.SSH);
+            ParsedArguments arguments = parsesFlags || helpRequested
                     ? ParsedArguments.parse(flags, args, context.environment(), true)
                     : ParsedArguments.unparsed(args, context.environment());
-            if (helpRequested || (command.parsesFlags() && arguments.bool("help"))) {
+            if (helpRequested || (parsesFlags && arguments.bool("help"))) {
                 new MachineHelp(context.out(), program)
                         .printCommandHelp(
                                 command,
@@ -179,8 +139,9 @@ public final class DockerMachine {
                                         .toList());
                 return SUCCESS;
             }
-            command.run(new MachineInvocation(
-                    program, globals, command, arguments, commandLine, context, topologyDirectory, skep));
+            command.action()
+                    .run(new MachineInvocation(
+                            program, globals, command, arguments, commandLine, context, topologyDirectory, skep));
             return SUCCESS;
         } catch (MachineUsageException e) {
             return reportUsageError(e, Optional.of(command), flags);
@@ -209,14 +170,8 @@ public final class DockerMachine {
         MachineHelp help = new MachineHelp(context.out(), program);
         command.ifPresentOrElse(
                 failedCommand -> help.printCommandHelp(failedCommand, flags),
-                () -> help.printOverview(GLOBAL_FLAGS, COMMANDS));
+                () -> help.printOverview(GLOBAL_FLAGS, MachineCommands.ALL));
         context.err().println(e.getMessage());
-        return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
-    }
-
-    private static Optional<MachineCommand> findCommand(String name) {
-        return COMMANDS.stream()
-                .filter(command -> command.help().name().equals(name))
-                .findFirst();
+        return command.equals(Optional.of(MachineCommands.CREATE)) ? MachineError.FAILED : SUCCESS;
     }
 }

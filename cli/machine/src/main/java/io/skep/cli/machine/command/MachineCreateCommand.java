@@ -9,7 +9,6 @@ import io.skep.cli.machine.host.LegacySwarmOptions;
 import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
-import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.LinkedHashMap;
@@ -19,11 +18,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code create} command, which creates a machine or adopts an existing host, and installs Docker Engine on it. */
-public final class MachineCreateCommand implements MachineCommand {
+public final class MachineCreateCommand {
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9\\-.]*");
     private static final Pattern DISCOVERY_PATTERN = Pattern.compile("[^:]*://.*");
 
-    private static final List<MachineFlag> FLAGS = List.of(
+    static final List<MachineFlag> FLAGS = List.of(
             MachineFlag.text("driver", "virtualbox", "Driver to create machine with.")
                     .withShortName("d")
                     .withEnvVar("MACHINE_DRIVER"),
@@ -54,24 +53,13 @@ public final class MachineCreateCommand implements MachineCommand {
             MachineFlag.bool("swarm-experimental", "Enable Swarm experimental features"),
             MachineFlag.list("tls-san", "Support extra SANs for TLS certs"));
 
-    @Override
-    public Help help() {
-        return new Help(
-                "create",
-                "Create a machine",
-                "Run '%s create --driver name --help' to include the create flags for that driver in the help text.");
-    }
-
-    @Override
-    public List<MachineFlag> flags() {
-        return FLAGS;
-    }
+    private MachineCreateCommand() {}
 
     /**
      * Returns the driver that the unparsed arguments select. The driver's own flags can be parsed only once the driver
      * is known.
      */
-    public DriverMapping selectDriver(MachineInvocation invocation) {
+    public static DriverMapping selectDriver(MachineInvocation invocation) {
         List<String> args = invocation.arguments().positional();
         for (int i = 0; i < args.size(); i++) {
             String arg = args.get(i);
@@ -89,8 +77,7 @@ public final class MachineCreateCommand implements MachineCommand {
                         .orElse(FLAGS.getFirst().defaultValue()));
     }
 
-    @Override
-    public void run(MachineInvocation invocation) throws InterruptedException {
+    static void run(MachineInvocation invocation) throws InterruptedException {
         String name = validateMachineName(invocation);
         try {
             create(invocation, name);

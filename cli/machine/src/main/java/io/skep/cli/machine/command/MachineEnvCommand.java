@@ -1,9 +1,7 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.io.PrintWriter;
@@ -17,36 +15,15 @@ import java.util.Map;
  * The {@code env} command, which prints shell commands that point the Docker client at a machine's engine, or that
  * unset those variables.
  */
-public final class MachineEnvCommand implements MachineCommand {
+final class MachineEnvCommand {
     private static final String TLS_VERIFY = "DOCKER_TLS_VERIFY";
     private static final String HOST = "DOCKER_HOST";
     private static final String CERT_PATH = "DOCKER_CERT_PATH";
     private static final String MACHINE_NAME = "DOCKER_MACHINE_NAME";
 
-    @Override
-    public Help help() {
-        return new Help(
-                "env",
-                "Display the commands to set up the environment for the Docker client",
-                "Argument is a machine name.");
-    }
+    private MachineEnvCommand() {}
 
-    @Override
-    public List<MachineFlag> flags() {
-        return List.of(
-                MachineFlag.bool("swarm", "Display the Swarm config instead of the Docker daemon"),
-                MachineFlag.text(
-                        "shell",
-                        "",
-                        "Force environment to be configured for a specified shell: [fish, cmd, powershell, tcsh, emacs],"
-                                + " default is auto-detect"),
-                MachineFlag.bool("unset", "Unset variables instead of setting them")
-                        .withShortName("u"),
-                MachineFlag.bool("no-proxy", "Add machine IP to NO_PROXY environment variable"));
-    }
-
-    @Override
-    public void run(MachineInvocation invocation) {
+    static void run(MachineInvocation invocation) {
         ParsedArguments arguments = invocation.arguments();
         MachineShell shell = MachineShell.of(
                 arguments.text("shell"), invocation.commandContext().environment());
@@ -67,21 +44,11 @@ public final class MachineEnvCommand implements MachineCommand {
     }
 
     private static Map<String, String> clientVariables(MachineInvocation invocation) {
-        if (invocation.arguments().positional().size() > 1) {
-            throw MachineError.failed("Error: Expected one machine name as an argument");
-        }
+        invocation.requireAtMostOneName();
         MachineConfig machine = invocation.target();
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put(TLS_VERIFY, "1");
-        try {
-            variables.put(
-                    HOST,
-                    invocation
-                            .drivers()
-                            .verifiedUrl(machine, invocation.arguments().bool("swarm")));
-        } catch (MachineError error) {
-            throw MachineError.failed("Error checking TLS connection: " + error.getMessage());
-        }
+        variables.put(HOST, invocation.verifiedUrl(machine, "Error checking TLS connection: "));
         variables.put(
                 CERT_PATH, invocation.drivers().certificateDirectory(machine).toString());
         variables.put(MACHINE_NAME, machine.name());

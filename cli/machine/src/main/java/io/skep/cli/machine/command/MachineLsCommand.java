@@ -1,11 +1,7 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.template.GoTemplate;
-import io.skep.cli.machine.template.GoTemplateException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,30 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /** The {@code ls} command, which queries all machines concurrently and lists them. */
-public final class MachineLsCommand implements MachineCommand {
+final class MachineLsCommand {
     private static final String TABLE_PREFIX = "table";
     private static final String DEFAULT_FORMAT =
             "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
                     + "\t{{ .Swarm }}\t{{ .DockerVersion }}\t{{ .Error}}";
 
-    @Override
-    public Help help() {
-        return new Help("ls", "List machines", "");
-    }
+    private MachineLsCommand() {}
 
-    @Override
-    public List<MachineFlag> flags() {
-        return List.of(
-                MachineFlag.bool("quiet", "Enable quiet mode").withShortName("q"),
-                MachineFlag.list("filter", "Filter output based on conditions provided"),
-                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s")
-                        .withShortName("t"),
-                MachineFlag.text("format", "", "Pretty-print machines using a Go template")
-                        .withShortName("f"));
-    }
-
-    @Override
-    public void run(MachineInvocation invocation) throws InterruptedException {
+    static void run(MachineInvocation invocation) throws InterruptedException {
         MachineInventory inventory = MachineInventory.load(invocation);
         MachineInventory matching =
                 inventory.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
@@ -52,17 +33,12 @@ public final class MachineLsCommand implements MachineCommand {
                 .replace("\\t", "\t")
                 .replace("\\n", "\n");
         List<String> lines = new ArrayList<>();
-        try {
-            GoTemplate template = GoTemplate.parseStrict(rowFormat);
-            if (isTable) {
-                lines.add(template.render(headers()));
-            }
-            for (MachineRow row :
-                    matching.query(invocation, invocation.arguments().number("timeout"))) {
-                lines.add(template.render(row.fields()));
-            }
-        } catch (GoTemplateException e) {
-            throw MachineError.failed(e.getMessage());
+        GoTemplate template = GoTemplate.parseStrict(rowFormat);
+        if (isTable) {
+            lines.add(template.render(headers()));
+        }
+        for (MachineRow row : matching.query(invocation, invocation.arguments().number("timeout"))) {
+            lines.add(template.render(row.fields()));
         }
         (isTable ? alignColumns(lines) : lines).forEach(invocation.out()::println);
     }

@@ -1,8 +1,6 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
@@ -11,27 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code rm} command, which destroys a machine and deletes its files from the store. */
-public final class MachineRmCommand implements MachineCommand {
-    @Override
-    public Help help() {
-        return new Help("rm", "Remove a machine", "Argument(s) are one or more machine names.");
-    }
+final class MachineRmCommand {
 
-    @Override
-    public List<MachineFlag> flags() {
-        return List.of(
-                MachineFlag.bool(
-                                "force",
-                                "Remove local configuration even if machine cannot be removed, also implies an automatic"
-                                        + " yes (`-y`)")
-                        .withShortName("f"),
-                MachineFlag.bool(
-                        "y",
-                        "Assumes automatic yes to proceed with remove, without prompting further user confirmation"));
-    }
+    private MachineRmCommand() {}
 
-    @Override
-    public void run(MachineInvocation invocation) throws InterruptedException {
+    static void run(MachineInvocation invocation) throws InterruptedException {
         List<String> names = invocation.arguments().positional();
         if (names.isEmpty()) {
             invocation.printHelp();

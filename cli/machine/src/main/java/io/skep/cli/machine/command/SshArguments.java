@@ -1,6 +1,5 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.MachineAccess;
 import io.skep.cli.machine.host.MachineHostKey;
 import io.skep.cli.machine.host.MachineReader;
@@ -8,7 +7,6 @@ import io.skep.cli.machine.host.TopologyMachines;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.pace.SshPort;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,19 +92,5 @@ record SshArguments(
     String destination(String userOverride) {
         String effectiveUser = userOverride.isEmpty() ? user : userOverride;
         return effectiveUser.isEmpty() ? host : effectiveUser + "@" + host;
-    }
-
-    /**
-     * Lets ssh or a program like it take over the terminal, and returns its exit code. Fails if it is not installed.
-     *
-     * @param feature the feature that needs the program, for the error message
-     */
-    static int runInteractively(List<String> command, String feature) throws InterruptedException {
-        try {
-            return new ProcessBuilder(command).inheritIO().start().waitFor();
-        } catch (IOException e) {
-            throw MachineError.failed(
-                    "You must have a copy of the " + command.getFirst() + " binary locally to use the " + feature);
-        }
     }
 }

@@ -19,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -98,6 +99,15 @@ public final class MachineLifecycle {
 
     public MachineState state() {
         return client.state(machine);
+    }
+
+    /** Returns this object, and fails if the machine already is in the state that the caller would put it in. */
+    public MachineLifecycle unlessAlready(MachineState desired) {
+        if (state() == desired) {
+            String stateName = desired.toString().toLowerCase(Locale.ROOT);
+            throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + stateName + ".");
+        }
+        return this;
     }
 
     /** Starts a stopped machine, and waits for its engine and, if skep created it, its SSH server. */

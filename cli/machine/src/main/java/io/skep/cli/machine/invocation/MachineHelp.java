@@ -40,8 +40,7 @@ public final class MachineHelp {
         printRows(
                 "  ",
                 commands.stream()
-                        .map(MachineCommand::help)
-                        .map(help -> List.of(help.name(), help.usage()))
+                        .map(command -> List.of(command.name(), command.usage()))
                         .toList());
         out.println();
         out.println("Run '" + program + " COMMAND --help' for more information on a command.");
@@ -50,14 +49,14 @@ public final class MachineHelp {
 
     /** Prints the help for one command. */
     public void printCommandHelp(MachineCommand command, List<MachineFlag> flags) {
-        MachineCommand.Help help = command.help();
-        out.println("Usage: " + program + " " + help.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
+
+        out.println("Usage: " + program + " " + command.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
         out.println();
-        out.println(help.usage());
-        if (!help.description().isEmpty()) {
+        out.println(command.usage());
+        if (!command.description().isEmpty()) {
             out.println();
             out.println("Description:");
-            out.println(GAP + help.description().replace("%s", program));
+            out.println(GAP + command.description().replace("%s", program));
         }
         if (!flags.isEmpty()) {
             out.println();

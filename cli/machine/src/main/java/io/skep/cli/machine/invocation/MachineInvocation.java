@@ -102,6 +102,21 @@ public record MachineInvocation(
                 "Error: No machine name(s) specified and no \"" + DEFAULT_MACHINE + "\" machine exists");
     }
 
+    public void requireAtMostOneName() {
+        if (arguments.positional().size() > 1) {
+            throw MachineError.failed("Error: Expected one machine name as an argument");
+        }
+    }
+
+    /** Returns the verified URL of the engine or, with {@code --swarm}, of the Swarm manager. */
+    public String verifiedUrl(MachineConfig machine, String errorPrefix) {
+        try {
+            return drivers().verifiedUrl(machine, arguments.bool("swarm"));
+        } catch (MachineError error) {
+            throw MachineError.failed(errorPrefix + error.getMessage());
+        }
+    }
+
     /** Prints the command's help. */
     public void printHelp() {
         new MachineHelp(out(), program).printCommandHelp(command, command.flags());

@@ -1,5 +1,6 @@
 package io.skep.cli.machine.template;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.template.GoTemplateNode.Command;
 import io.skep.cli.machine.template.GoTemplateNode.Operand;
 import io.skep.cli.machine.template.GoTemplateNode.Pipeline;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed template in Go's text/template language. Values are maps, lists, strings, numbers, booleans and null; any
- * other value is rendered with its {@code toString}. Parsing and rendering fail with {@link GoTemplateException}.
+ * other value is rendered with its {@code toString}. Parsing and rendering fail with {@link MachineError}.
  */
 public final class GoTemplate {
     private final List<GoTemplateNode> nodes;
@@ -108,7 +109,7 @@ public final class GoTemplate {
                 }
             }
             default ->
-                throw new GoTemplateException(
+                throw MachineError.failed(
                         "template: range can't iterate over " + GoTemplateFunctions.formatValue(value));
         }
         return elements;
@@ -144,7 +145,7 @@ public final class GoTemplate {
             return GoTemplateFunctions.call(name, arguments);
         }
         if (command.operands().size() > 1 || !piped.isEmpty()) {
-            throw new GoTemplateException("template: :1: can't give argument to non-function");
+            throw MachineError.failed("template: :1: can't give argument to non-function");
         }
         return evaluateOperand(first, dot, variables);
     }
@@ -156,7 +157,7 @@ public final class GoTemplate {
             case Operand.Field(var names) -> resolveFields(dot, names);
             case Operand.Variable(var name, var names) -> {
                 if (!variables.containsKey(name)) {
-                    throw new GoTemplateException("template: :1: undefined variable \"" + name + "\"");
+                    throw MachineError.failed("template: :1: undefined variable \"" + name + "\"");
                 }
                 yield resolveFields(variables.get(name), names);
             }
@@ -170,10 +171,10 @@ public final class GoTemplate {
         Object current = value;
         for (String name : names) {
             if (current == null) {
-                throw new GoTemplateException("template: :1: nil pointer evaluating interface {}." + name);
+                throw MachineError.failed("template: :1: nil pointer evaluating interface {}." + name);
             }
             if (!(current instanceof Map<?, ?> map) || (strict && !map.containsKey(name))) {
-                throw new GoTemplateException("template: :1: executing \"\" at <." + String.join(".", names)
+                throw MachineError.failed("template: :1: executing \"\" at <." + String.join(".", names)
                         + ">: can't evaluate field " + name);
             }
             current = map.get(name);

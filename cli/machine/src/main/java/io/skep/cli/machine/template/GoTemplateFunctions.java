@@ -1,5 +1,6 @@
 package io.skep.cli.machine.template;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.GoJson;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class GoTemplateFunctions {
 
     private static @Nullable Object argument(String name, List<@Nullable Object> args, int required, int position) {
         if (args.size() < required) {
-            throw new GoTemplateException("template: :1:2: executing \"\" at <" + name + ">: wrong number of args for "
+            throw MachineError.failed("template: :1:2: executing \"\" at <" + name + ">: wrong number of args for "
                     + name + ": want " + required + " got " + args.size());
         }
         return args.get(position);
@@ -140,7 +141,7 @@ final class GoTemplateFunctions {
         if (left instanceof String text && right instanceof String otherText) {
             return text.compareTo(otherText);
         }
-        throw new GoTemplateException("template: :1: error calling " + name + ": incompatible types for comparison");
+        throw MachineError.failed("template: :1: error calling " + name + ": incompatible types for comparison");
     }
 
     private static BigDecimal toDecimal(Object value) {
@@ -153,7 +154,7 @@ final class GoTemplateFunctions {
             case List<?> list -> list.size();
             case Map<?, ?> map -> map.size();
             case null, default ->
-                throw new GoTemplateException("template: :1: error calling len: len of " + formatValue(value));
+                throw MachineError.failed("template: :1: error calling len: len of " + formatValue(value));
         };
     }
 
@@ -165,13 +166,12 @@ final class GoTemplateFunctions {
                 case List<?> list -> {
                     int position = index instanceof Number number ? number.intValue() : -1;
                     if (position < 0 || position >= list.size()) {
-                        throw new GoTemplateException(
-                                "template: :1: error calling index: index out of range: " + index);
+                        throw MachineError.failed("template: :1: error calling index: index out of range: " + index);
                     }
                     yield list.get(position);
                 }
                 case null, default ->
-                    throw new GoTemplateException(
+                    throw MachineError.failed(
                             "template: :1: error calling index: can't index item of " + formatValue(value));
             };
         }

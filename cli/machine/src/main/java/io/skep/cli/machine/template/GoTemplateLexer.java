@@ -1,5 +1,6 @@
 package io.skep.cli.machine.template;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken.TokenType;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,17 +55,17 @@ final class GoTemplateLexer {
         if (text.startsWith("/*", position)) {
             int end = text.indexOf("*/", position);
             if (end < 0) {
-                throw new GoTemplateException("template: :1: unclosed comment");
+                throw MachineError.failed("template: :1: unclosed comment");
             }
             position = end + 2;
             if (!consumeClose()) {
-                throw new GoTemplateException("template: :1: comment ends before closing delimiter");
+                throw MachineError.failed("template: :1: comment ends before closing delimiter");
             }
             return;
         }
         while (!consumeClose()) {
             if (position >= text.length()) {
-                throw new GoTemplateException("template: :1: unclosed action");
+                throw MachineError.failed("template: :1: unclosed action");
             }
             tokens.add(readToken());
         }
@@ -120,7 +121,7 @@ final class GoTemplateLexer {
             case '$' -> new GoTemplateToken(TokenType.VARIABLE, lexeme);
             default -> {
                 if (!Character.isLetter(first) && first != '_') {
-                    throw new GoTemplateException("template: :1: unexpected \"" + first + "\" in command");
+                    throw MachineError.failed("template: :1: unexpected \"" + first + "\" in command");
                 }
                 yield new GoTemplateToken(TokenType.IDENTIFIER, lexeme);
             }
@@ -135,7 +136,7 @@ final class GoTemplateLexer {
         StringBuilder content = new StringBuilder();
         while (true) {
             if (position >= text.length()) {
-                throw new GoTemplateException("template: :1: unterminated quoted string");
+                throw MachineError.failed("template: :1: unterminated quoted string");
             }
             char next = text.charAt(position++);
             if (next == quote) {

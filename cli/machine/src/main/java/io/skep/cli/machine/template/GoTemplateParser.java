@@ -1,5 +1,6 @@
 package io.skep.cli.machine.template;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken;
 import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken.TokenType;
 import io.skep.cli.machine.template.GoTemplateNode.Command;
@@ -22,7 +23,7 @@ final class GoTemplateParser {
     List<GoTemplateNode> parse() {
         List<GoTemplateNode> nodes = parseBody();
         if (peek().type() != TokenType.END) {
-            throw new GoTemplateException("template: :1: unexpected {{" + peek().text() + "}}");
+            throw MachineError.failed("template: :1: unexpected {{" + peek().text() + "}}");
         }
         return nodes;
     }
@@ -80,7 +81,7 @@ final class GoTemplateParser {
             otherwise = parseBody();
         }
         if (!peek().is(TokenType.IDENTIFIER, "end")) {
-            throw new GoTemplateException("template: :1: unexpected EOF");
+            throw MachineError.failed("template: :1: unexpected EOF");
         }
         position++;
         expectClose();
@@ -124,7 +125,7 @@ final class GoTemplateParser {
                     || token.is(TokenType.PUNCTUATION, "|")
                     || token.is(TokenType.PUNCTUATION, ")")) {
                 if (operands.isEmpty()) {
-                    throw new GoTemplateException("template: :1: missing value for command");
+                    throw MachineError.failed("template: :1: missing value for command");
                 }
                 return new Command(operands);
             }
@@ -151,8 +152,7 @@ final class GoTemplateParser {
                     case "nil" -> new Operand.Literal(Optional.empty());
                     default -> {
                         if (!GoTemplateFunctions.isKnown(token.text())) {
-                            throw new GoTemplateException(
-                                    "template: :1: function \"" + token.text() + "\" not defined");
+                            throw MachineError.failed("template: :1: function \"" + token.text() + "\" not defined");
                         }
                         yield new Operand.Function(token.text());
                     }
@@ -164,7 +164,7 @@ final class GoTemplateParser {
                 Pipeline nested = parsePipeline();
                 skipSpaces();
                 if (!accept(")")) {
-                    throw new GoTemplateException("template: :1: unclosed left paren");
+                    throw MachineError.failed("template: :1: unclosed left paren");
                 }
                 yield new Operand.Nested(nested, parseFields());
             }
@@ -176,7 +176,7 @@ final class GoTemplateParser {
         try {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {
-            throw new GoTemplateException("template: :1: bad number syntax: \"" + text + "\"");
+            throw MachineError.failed("template: :1: bad number syntax: \"" + text + "\"");
         }
     }
 
@@ -224,8 +224,8 @@ final class GoTemplateParser {
         return token;
     }
 
-    private static GoTemplateException unexpected(GoTemplateToken token) {
-        return new GoTemplateException(
+    private static MachineError unexpected(GoTemplateToken token) {
+        return MachineError.failed(
                 token.type() == TokenType.END
                         ? "template: :1: unexpected EOF"
                         : "template: :1: unexpected \"" + token.text() + "\"");

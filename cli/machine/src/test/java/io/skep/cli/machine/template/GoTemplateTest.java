@@ -3,6 +3,7 @@ package io.skep.cli.machine.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.cli.machine.args.MachineError;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,14 +86,14 @@ class GoTemplateTest {
             })
     void reports_template_errors(String template, String error) {
         assertThatThrownBy(() -> GoTemplate.parseLenient(template.strip()).render(MACHINE))
-                .isInstanceOf(GoTemplateException.class)
+                .isInstanceOf(MachineError.class)
                 .hasMessageContaining(error.strip());
     }
 
     @Test
     void strict_mode_rejects_a_missing_field() {
         assertThatThrownBy(() -> GoTemplate.parseStrict("{{.Missing}}").render(MACHINE))
-                .isInstanceOf(GoTemplateException.class)
+                .isInstanceOf(MachineError.class)
                 .hasMessageContaining("can't evaluate field Missing");
     }
 

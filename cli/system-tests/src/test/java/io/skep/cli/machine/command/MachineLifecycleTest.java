@@ -69,7 +69,7 @@ class MachineLifecycleTest {
         invocation = new MachineInvocation(
                 "docker-machine",
                 globals,
-                new MachineCreateCommand(),
+                MachineCommands.CREATE,
                 globals,
                 List.of(),
                 context,

@@ -15,6 +15,7 @@ import io.skep.cli.machine.host.DesiredEngine;
 import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.MachineDrivers;
 import io.skep.cli.machine.host.MachineTopology;
+import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
@@ -202,7 +203,7 @@ class MachineTopologyTest {
         CommandContext context = new MachineCliFixture(store).context();
         ParsedArguments globals =
                 ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
-        MachineCreateCommand create = new MachineCreateCommand();
+        MachineCommand create = MachineCommands.CREATE;
         DriverMapping driver = new MachineDrivers(new MachineInvocation(
                         "", globals, create, globals, List.of(), context, Optional.empty(), Main::run))
                 .mappingFor("generic");

@@ -53,12 +53,12 @@ class SshArgumentsTest {
     @Test
     void builds_recursive_scp_and_rsync_commands() throws Exception {
         String sshOptions = storeMachine("web");
-        MachineInvocation scp = invocation(new MachineScpCommand(), "-r", "-q");
-        assertThat(String.join(" ", MachineScpCommand.scpCommand(scp, path("web:/srv"), path("here"))))
+        MachineInvocation scp = invocation(MachineCommands.named("scp").orElseThrow(), "-r", "-q");
+        assertThat(String.join(" ", SshPrograms.scpCommand(scp, path("web:/srv"), path("here"))))
                 .isEqualTo("scp -3 -r -q " + sshOptions + " root@10.0.0.1:/srv here");
 
-        MachineInvocation rsync = invocation(new MachineScpCommand(), "-d", "-r");
-        assertThat(MachineScpCommand.rsyncCommand(rsync, path("here"), path("ann@web:/srv")))
+        MachineInvocation rsync = invocation(MachineCommands.named("scp").orElseThrow(), "-d", "-r");
+        assertThat(SshPrograms.rsyncCommand(rsync, path("here"), path("ann@web:/srv")))
                 .as("rsync strips the outer quotes")
                 .containsExactly(
                         "rsync",
@@ -73,20 +73,20 @@ class SshArgumentsTest {
     @Test
     void passes_the_same_options_to_sshfs() throws Exception {
         String sshOptions = storeMachine("web");
-        assertThat(String.join(" ", MachineMountCommand.sshfsCommand(path("web:/srv"), "/mnt")))
+        assertThat(String.join(" ", SshPrograms.sshfsCommand(path("web:/srv"), "/mnt")))
                 .isEqualTo("sshfs " + sshOptions + " root@10.0.0.1:/srv /mnt");
     }
 
     /** Stores a machine and returns the SSH options that every program must receive for it. */
     private String storeMachine(String name) throws IOException, MachineUsageException {
-        invocation(new MachineSshCommand()).store().save(machine(name, "10.0.0.1"));
+        invocation(MachineCommands.SSH).store().save(machine(name, "10.0.0.1"));
         return "-F /dev/null -o LogLevel=ERROR -o PasswordAuthentication=no -o Port=22 -o IdentityFile=\"/keys/" + name
                 + "\" -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes -o UserKnownHostsFile=\""
                 + writeKnownHosts(name, "10.0.0.1 ssh-ed25519 AAAA\n") + "\"";
     }
 
     private PathArgument path(String argument) throws MachineUsageException {
-        return PathArgument.parse(invocation(new MachineSshCommand()), argument);
+        return PathArgument.parse(invocation(MachineCommands.SSH), argument);
     }
 
     private Path writeKnownHosts(String name, String keys) throws IOException {
@@ -95,7 +95,7 @@ class SshArgumentsTest {
     }
 
     private SshArguments sshArguments(String name, String address) throws MachineUsageException {
-        return SshArguments.of(invocation(new MachineSshCommand()), machine(name, address));
+        return SshArguments.of(invocation(MachineCommands.SSH), machine(name, address));
     }
 
     private MachineInvocation invocation(MachineCommand command, String... args) throws MachineUsageException {
