@@ -2,7 +2,7 @@ package io.skep.cli.report;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
-import io.skep.cli.testrunner.TestReporter;
+import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.view.plan.PlanDetail;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.StateView;
@@ -12,7 +12,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
-import io.skep.plans.testing.TestRun;
 import io.skep.plans.testing.TestRunResult;
 import io.skep.plans.testing.TestStatus;
 import io.skep.plans.testing.TestTotals;
@@ -20,9 +19,10 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reports test progress and results as text. Errors go to standard error. */
-public final class HumanTestReporter implements TestReporter {
+public final class HumanTestReporter implements Consumer<TestEvent> {
 
     private final ResourceTypes types;
     private final PrintWriter out;
@@ -47,23 +47,24 @@ public final class HumanTestReporter implements TestReporter {
     }
 
     @Override
-    public void started(Collection<TestFile> files) {}
-
-    @Override
-    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(problem -> printDiagnostic(problem, sources));
+    public void accept(TestEvent event) {
+        switch (event) {
+            case TestEvent.FilesRead(Collection<Diagnostic> problems, Sources sources) ->
+                problems.forEach(problem -> printDiagnostic(problem, sources));
+            case TestEvent.FileStarted(TestFile file) -> printLine(file.name() + "... " + style.faint("in progress"));
+            case TestEvent.RunFinished(TestFile file, TestRunResult result) -> printRun(file, result);
+            case TestEvent.TeardownStarted(TestFile file) ->
+                printLine(file.name() + "... " + style.faint("tearing down"));
+            case TestEvent.TeardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) ->
+                printFailedTeardown(file, problems, remaining);
+            case TestEvent.FileFinished(TestFile file, TestStatus status) ->
+                printLine(file.name() + "... " + formatStatus(status == TestStatus.ERROR ? TestStatus.FAIL : status));
+            case TestEvent.TestsFinished(TestTotals totals) -> printTotals(totals);
+            case TestEvent.TestsStarted _, TestEvent.RunStarted _ -> {}
+        }
     }
 
-    @Override
-    public void started(TestFile file) {
-        printLine(file.name() + "... " + style.faint("in progress"));
-    }
-
-    @Override
-    public void started(TestFile file, TestRun run) {}
-
-    @Override
-    public void finished(TestFile file, TestRunResult result) {
+    private void printRun(TestFile file, TestRunResult result) {
         printLine("  run \"" + result.run().name() + "\"... " + formatStatus(result.status()));
         if (verbose) {
             Optional<String> details = result.state()
@@ -76,13 +77,7 @@ public final class HumanTestReporter implements TestReporter {
         result.diagnostics().forEach(diagnostic -> printDiagnostic(diagnostic, result.sources()));
     }
 
-    @Override
-    public void teardownStarted(TestFile file) {
-        printLine(file.name() + "... " + style.faint("tearing down"));
-    }
-
-    @Override
-    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+    private void printFailedTeardown(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
         problems.forEach(problem -> printDiagnostic(problem, Sources.NONE));
         if (!remaining.isEmpty()) {
             err.println("These resources were not destroyed after " + file.name() + ":");
@@ -91,13 +86,7 @@ public final class HumanTestReporter implements TestReporter {
         }
     }
 
-    @Override
-    public void finished(TestFile file, TestStatus status) {
-        printLine(file.name() + "... " + formatStatus(status == TestStatus.ERROR ? TestStatus.FAIL : status));
-    }
-
-    @Override
-    public void finished(TestTotals totals) {
+    private void printTotals(TestTotals totals) {
         printLine("");
         printLine((totals.isSuccess() ? style.bold(style.green("Success!")) : style.bold(style.red("Failure!"))) + " "
                 + totals.summary() + ".");

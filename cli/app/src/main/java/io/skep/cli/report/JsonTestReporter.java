@@ -2,7 +2,7 @@ package io.skep.cli.report;
 
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
-import io.skep.cli.testrunner.TestReporter;
+import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -16,9 +16,10 @@ import io.skep.plans.testing.TestTotals;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reports test progress and results as JSON lines, with the message types and keys of {@code terraform test -json}. */
-public final class JsonTestReporter implements TestReporter {
+public final class JsonTestReporter implements Consumer<TestEvent> {
 
     private static final PlanJson PLAN_JSON = new PlanJson(SkepVersion.NUMBER);
 
@@ -37,7 +38,25 @@ public final class JsonTestReporter implements TestReporter {
     }
 
     @Override
-    public void started(Collection<TestFile> files) {
+    public void accept(TestEvent event) {
+        switch (event) {
+            case TestEvent.TestsStarted(Collection<TestFile> files) -> printFiles(files);
+            case TestEvent.FilesRead(Collection<Diagnostic> problems, Sources sources) ->
+                problems.forEach(problem -> output.printDiagnostic(problem, sources));
+            case TestEvent.FileStarted(TestFile file) -> printFileStatus(file, "starting", Optional.empty());
+            case TestEvent.RunStarted(TestFile file, TestRun run) ->
+                printRunStatus(file, run, "starting", Optional.empty());
+            case TestEvent.RunFinished(TestFile file, TestRunResult result) -> printRun(file, result);
+            case TestEvent.TeardownStarted(TestFile file) -> printFileStatus(file, "teardown", Optional.empty());
+            case TestEvent.TeardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) ->
+                printFailedTeardown(file, problems, remaining);
+            case TestEvent.FileFinished(TestFile file, TestStatus status) ->
+                printFileStatus(file, "complete", Optional.of(status));
+            case TestEvent.TestsFinished(TestTotals totals) -> printTotals(totals);
+        }
+    }
+
+    private void printFiles(Collection<TestFile> files) {
         JsonWriter.Fields runsByFile = JsonWriter.object();
         files.forEach(file -> runsByFile.with(
                 file.name(), file.runs().stream().map(TestRun::name).toList()));
@@ -48,23 +67,7 @@ public final class JsonTestReporter implements TestReporter {
                 JsonWriter.object().with("test_abstract", runsByFile));
     }
 
-    @Override
-    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(problem -> output.printDiagnostic(problem, sources));
-    }
-
-    @Override
-    public void started(TestFile file) {
-        printFileStatus(file, "starting", Optional.empty());
-    }
-
-    @Override
-    public void started(TestFile file, TestRun run) {
-        printRunStatus(file, run, "starting", Optional.empty());
-    }
-
-    @Override
-    public void finished(TestFile file, TestRunResult result) {
+    private void printRun(TestFile file, TestRunResult result) {
         printRunStatus(file, result.run(), "complete", Optional.of(result.status()));
         JsonWriter.Fields location =
                 locationFields(file).with("@testrun", result.run().name());
@@ -87,13 +90,7 @@ public final class JsonTestReporter implements TestReporter {
                         locationFields(file).with("@testrun", result.run().name())));
     }
 
-    @Override
-    public void teardownStarted(TestFile file) {
-        printFileStatus(file, "teardown", Optional.empty());
-    }
-
-    @Override
-    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+    private void printFailedTeardown(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
         problems.forEach(problem -> output.printDiagnostic(problem, Sources.NONE, locationFields(file)));
         List<JsonWriter.Fields> failedResources = remaining.stream()
                 .map(address -> JsonWriter.object().with("instance", address.toString()))
@@ -105,13 +102,7 @@ public final class JsonTestReporter implements TestReporter {
                         .with("test_cleanup", JsonWriter.object().with("failed_resources", failedResources)));
     }
 
-    @Override
-    public void finished(TestFile file, TestStatus status) {
-        printFileStatus(file, "complete", Optional.of(status));
-    }
-
-    @Override
-    public void finished(TestTotals totals) {
+    private void printTotals(TestTotals totals) {
         output.printMessage(
                 (totals.isSuccess() ? "Success! " : "Failure! ") + totals.summary() + ".",
                 "test_summary",

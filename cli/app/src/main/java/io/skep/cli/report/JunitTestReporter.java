@@ -1,26 +1,24 @@
 package io.skep.cli.report;
 
-import io.skep.cli.testrunner.TestReporter;
+import io.skep.cli.testrunner.TestEvent;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
-import io.skep.plans.testing.TestRun;
 import io.skep.plans.testing.TestRunResult;
 import io.skep.plans.testing.TestStatus;
-import io.skep.plans.testing.TestTotals;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -29,7 +27,7 @@ import javax.xml.stream.XMLStreamWriter;
  * Writes a JUnit XML report for CI servers, with one suite for each test file and one case for each run. The report is
  * written after the last test. No report is written if the tests could not be started.
  */
-public final class JunitTestReporter implements TestReporter {
+public final class JunitTestReporter implements Consumer<TestEvent> {
 
     private final Path reportFile;
     private final Redactor redactor;
@@ -47,37 +45,24 @@ public final class JunitTestReporter implements TestReporter {
     }
 
     @Override
-    public void started(Collection<TestFile> files) {}
-
-    @Override
-    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {}
-
-    @Override
-    public void started(TestFile file) {
-        suites.put(file.name(), new ArrayList<>());
+    public void accept(TestEvent event) {
+        switch (event) {
+            case TestEvent.FileStarted(TestFile file) -> suites.put(file.name(), new ArrayList<>());
+            case TestEvent.RunFinished(TestFile file, TestRunResult result) ->
+                suites.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(result);
+            case TestEvent.TeardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) ->
+                teardownErrors.put(
+                        file.name(), renderDiagnostics(problems, Sources.NONE) + "Not destroyed: " + remaining);
+            case TestEvent.TestsFinished _ -> writeReport();
+            case TestEvent.TestsStarted _,
+                    TestEvent.FilesRead _,
+                    TestEvent.RunStarted _,
+                    TestEvent.TeardownStarted _,
+                    TestEvent.FileFinished _ -> {}
+        }
     }
 
-    @Override
-    public void started(TestFile file, TestRun run) {}
-
-    @Override
-    public void finished(TestFile file, TestRunResult result) {
-        suites.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(result);
-    }
-
-    @Override
-    public void teardownStarted(TestFile file) {}
-
-    @Override
-    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
-        teardownErrors.put(file.name(), renderDiagnostics(problems, Sources.NONE) + "Not destroyed: " + remaining);
-    }
-
-    @Override
-    public void finished(TestFile file, TestStatus status) {}
-
-    @Override
-    public void finished(TestTotals totals) {
+    private void writeReport() {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);

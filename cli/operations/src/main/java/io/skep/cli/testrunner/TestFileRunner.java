@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Executes the runs of one test file in a shared sandbox, and then destroys the resources that they created. */
@@ -24,7 +25,7 @@ public final class TestFileRunner {
 
     private final SkepCommand skep;
     private final List<VariableInput> cliVariables;
-    private final TestReporter reporter;
+    private final Consumer<TestEvent> reporter;
     private final Function<Plan, Value> planValue;
     private final TestFile file;
     private final TestSandbox sandbox;
@@ -35,7 +36,7 @@ public final class TestFileRunner {
     private TestFileRunner(
             SkepCommand skep,
             List<VariableInput> cliVariables,
-            TestReporter reporter,
+            Consumer<TestEvent> reporter,
             Function<Plan, Value> planValue,
             TestFile file,
             TestSandbox sandbox) {
@@ -57,22 +58,22 @@ public final class TestFileRunner {
             Collection<TestFile> files,
             SkepCommand skep,
             List<VariableInput> cliVariables,
-            TestReporter reporter,
+            Consumer<TestEvent> reporter,
             Function<Plan, Value> planValue)
             throws InterruptedException {
-        reporter.started(files);
+        reporter.accept(new TestEvent.TestsStarted(files));
         TestTotals totals = TestTotals.NONE;
         for (TestFile file : files) {
-            reporter.started(file);
+            reporter.accept(new TestEvent.FileStarted(file));
             try (TestSandbox sandbox =
                     new TestSandbox(file.name(), skep.context().components().get(), skep.providers())) {
                 TestFileRunner runner = new TestFileRunner(skep, cliVariables, reporter, planValue, file, sandbox);
                 runner.run();
                 totals = totals.plus(runner.totals);
-                reporter.finished(file, runner.totals.status());
+                reporter.accept(new TestEvent.FileFinished(file, runner.totals.status()));
             }
         }
-        reporter.finished(totals);
+        reporter.accept(new TestEvent.TestsFinished(totals));
         return totals;
     }
 
@@ -81,13 +82,13 @@ public final class TestFileRunner {
             // Skip the runs after an error, because they would fail as a consequence of it.
             TestRunResult result = totals.status() == TestStatus.ERROR ? TestRunResult.skipped(run) : execute(run);
             totals = totals.with(result.status());
-            reporter.finished(file, result);
+            reporter.accept(new TestEvent.RunFinished(file, result));
         }
         tearDown();
     }
 
     private TestRunResult execute(TestRun run) throws InterruptedException {
-        reporter.started(file, run);
+        reporter.accept(new TestEvent.RunStarted(file, run));
         TestRunExecutor executor = new TestRunExecutor(skep, sandbox, run, new Entries(runOutputs), planValue);
         TestRunResult result = executor.execute(file, cliVariables);
         sandbox.clearFaults();
@@ -101,12 +102,12 @@ public final class TestFileRunner {
     }
 
     private void tearDown() throws InterruptedException {
-        reporter.teardownStarted(file);
+        reporter.accept(new TestEvent.TeardownStarted(file));
         Teardown teardown = new Teardown(sandbox);
         List<Diagnostic> problems = lastTopology.isPresent() ? teardown.destroy(lastTopology.get()) : List.of();
         List<Address> remaining = teardown.remainingResources();
         if (!problems.isEmpty() || !remaining.isEmpty()) {
-            reporter.teardownFailed(file, problems, remaining);
+            reporter.accept(new TestEvent.TeardownFailed(file, problems, remaining));
             totals = totals.withFailedTeardown();
         }
     }

@@ -3,7 +3,6 @@ package io.skep.cli.testrunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.report.CompositeTestReporter;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
 import io.skep.cli.report.JunitTestReporter;
@@ -26,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,15 +39,17 @@ class TeardownFailureTest {
     @TempDir
     private Path directory;
 
-    private static void reportFailedTeardown(TestReporter reporter) {
-        reporter.started(FILE);
-        reporter.finished(FILE, TestRunResult.skipped(FILE.runs().getFirst()));
-        reporter.teardownFailed(
+    private static void reportFailedTeardown(Consumer<TestEvent> reporter) {
+        reporter.accept(new TestEvent.FileStarted(FILE));
+        reporter.accept(new TestEvent.RunFinished(
+                FILE, TestRunResult.skipped(FILE.runs().getFirst())));
+        reporter.accept(new TestEvent.TeardownFailed(
                 FILE,
                 List.of(Diagnostic.error("Destroy failed", "host.web: no route to host")),
-                List.of(Address.of("host", "web")));
-        reporter.finished(FILE, TestStatus.ERROR);
-        reporter.finished(TestTotals.NONE.with(TestStatus.PASS).withFailedTeardown());
+                List.of(Address.of("host", "web"))));
+        reporter.accept(new TestEvent.FileFinished(FILE, TestStatus.ERROR));
+        reporter.accept(new TestEvent.TestsFinished(
+                TestTotals.NONE.with(TestStatus.PASS).withFailedTeardown()));
     }
 
     @Test
@@ -80,8 +82,7 @@ class TeardownFailureTest {
 
     @Test
     void junit_report_lists_the_remaining_resources() throws IOException {
-        reportFailedTeardown(new CompositeTestReporter(
-                List.of(new JunitTestReporter(directory.resolve("report.xml"), new Redactor()))));
+        reportFailedTeardown(new JunitTestReporter(directory.resolve("report.xml"), new Redactor()));
 
         assertThat(Files.readString(directory.resolve("report.xml")))
                 .contains("<system-err>Error: Destroy failed", "Not destroyed: [host.web]");

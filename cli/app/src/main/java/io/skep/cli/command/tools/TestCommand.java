@@ -1,21 +1,21 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.report.CompositeTestReporter;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
 import io.skep.cli.report.JunitTestReporter;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.testrunner.TestFileRunner;
-import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,9 +60,9 @@ public final class TestCommand extends ChildCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        TestReporter reporter = createReporter();
+        Consumer<TestEvent> reporter = createReporter();
         TestFiles testFiles = TestFiles.read(skep().directory(), directory, filters);
-        reporter.invalidFiles(testFiles.problems().list(), testFiles.sources());
+        reporter.accept(new TestEvent.FilesRead(testFiles.problems().list(), testFiles.sources()));
         if (testFiles.problems().hasErrors()) {
             return ExitCode.FAILED.number();
         }
@@ -72,17 +72,16 @@ public final class TestCommand extends ChildCommand {
         return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
-    private TestReporter createReporter() {
-        return junit == null
-                ? consoleReporter()
-                : new CompositeTestReporter(List.of(
-                        consoleReporter(),
-                        new JunitTestReporter(
-                                skep().directory().resolve(junit),
-                                skep().context().redactor())));
+    private Consumer<TestEvent> createReporter() {
+        if (junit == null) {
+            return consoleReporter();
+        }
+        Path reportFile = skep().directory().resolve(junit);
+        return consoleReporter()
+                .andThen(new JunitTestReporter(reportFile, skep().context().redactor()));
     }
 
-    private TestReporter consoleReporter() {
+    private Consumer<TestEvent> consoleReporter() {
         CommandContext context = skep().context();
         return json
                 ? new JsonTestReporter(new JsonProgress(context.out(), context.clock()::now), verbose)
