@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.cli.report.LinePrinter;
 import picocli.CommandLine.Mixin;
 
 /** A command that works on the whole topology, in a {@link CommandSession} that its options open. */
@@ -7,4 +8,8 @@ public abstract class TopologyCommand extends ChildCommand {
 
     @Mixin
     protected final SessionOptions options = new SessionOptions();
+
+    protected LinePrinter printer() {
+        return new LinePrinter(options.output().json(), out());
+    }
 }

@@ -4,7 +4,6 @@ import io.skep.cli.access.SelectedTask;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.StandardOutput;
 import io.skep.cli.operation.SwarmQuery;
-import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
@@ -110,9 +109,7 @@ public final class ExecCommand extends TopologyCommand {
             throw new UserError("Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
         int exitCode = SwarmQuery.run(
-                options,
-                (session, access) ->
-                        service == null ? runOnHosts(session, access) : runInTask(session, access, service));
+                options, (_, access) -> service == null ? runOnHosts(access) : runInTask(access, service));
         // If input is piped but -stdin is not set, only print a note. skep may be running inside a shell loop such as
         // `while read`, which owns that input, so skep must neither consume the input nor fail.
         if (!stdin && hasPipedInput()) {
@@ -152,8 +149,9 @@ public final class ExecCommand extends TopologyCommand {
         return HostLookup.resolve(access.readContext(), hostNames);
     }
 
-    private ExitCode runOnHosts(CommandSession session, HostAccess access) throws InterruptedException {
-        ExecReporter reporter = ExecReporter.of(session, options.output());
+    private ExitCode runOnHosts(HostAccess access) throws InterruptedException {
+        ExecReporter reporter =
+                ExecReporter.of(skep().context(), options.output().json());
         List<ParallelExec.ExecResult> results = new ParallelExec(
                         access, options.planning().parallelism())
                 .run(
@@ -164,8 +162,7 @@ public final class ExecCommand extends TopologyCommand {
         return results.stream().allMatch(ParallelExec.ExecResult::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName)
-            throws RemoteException, InterruptedException {
+    private ExitCode runInTask(HostAccess access, String serviceName) throws RemoteException, InterruptedException {
         SelectedTask target = SelectedTask.candidates(
                         access, serviceName, hostNames.stream().findFirst())
                 .getFirst();
@@ -173,7 +170,8 @@ public final class ExecCommand extends TopologyCommand {
         Optional<InputStream> input = Optional.of(skep().context().in()).filter(_ -> stdin);
         ContainerCommand inContainer = new ContainerCommand(target.task().containerId(), command, input);
         Optional<StandardOutput> screen = tty ? screen() : Optional.empty();
-        ExecReporter reporter = ExecReporter.of(session, options.output());
+        ExecReporter reporter =
+                ExecReporter.of(skep().context(), options.output().json());
         reporter.reportTaskLocation(target.location());
         LineAssembler lines = new LineAssembler(
                 (channel, line) -> reporter.printTaskLine(target.host().label(), channel != Channel.OUT, line));

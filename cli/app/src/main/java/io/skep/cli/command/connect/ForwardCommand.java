@@ -5,16 +5,15 @@ import io.skep.cli.forward.ForwardedPort;
 import io.skep.cli.forward.PortForwarder;
 import io.skep.cli.forward.ServiceDialer;
 import io.skep.cli.operation.SwarmQuery;
+import io.skep.cli.report.LinePrinter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -99,14 +98,14 @@ public final class ForwardCommand extends TopologyCommand {
     }
 
     private void printListening(PortForwarder.BoundPort port) {
-        print(
-                out(),
-                "Forwarding from " + port.endpoint() + " -> " + port.remote(),
-                JsonWriter.object()
-                        .with("type", "forwarding")
-                        .with("address", port.host())
-                        .with("local_port", port.local())
-                        .with("remote_port", port.remote()));
+        printer()
+                .print(
+                        out(),
+                        "Forwarding from " + port.endpoint() + " -> " + port.remote(),
+                        LinePrinter.event("forwarding")
+                                .with("address", port.host())
+                                .with("local_port", port.local())
+                                .with("remote_port", port.remote()));
     }
 
     private void printTask(SelectedTask task) {
@@ -114,13 +113,6 @@ public final class ForwardCommand extends TopologyCommand {
     }
 
     private void printRemark(String text) {
-        print(err(), text, JsonWriter.object().with("type", "remark").with("text", text));
-    }
-
-    private synchronized void print(PrintWriter textWriter, String text, JsonWriter.Fields event) {
-        boolean json = options.output().json();
-        PrintWriter writer = json ? out() : textWriter;
-        writer.println(json ? JsonWriter.toJson(event) : text);
-        writer.flush();
+        printer().print(err(), text, LinePrinter.event("remark").with("text", text));
     }
 }

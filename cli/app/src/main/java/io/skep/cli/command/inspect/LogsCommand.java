@@ -1,11 +1,11 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.operation.SwarmQuery;
+import io.skep.cli.report.LinePrinter;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
@@ -71,53 +71,32 @@ public final class LogsCommand extends TopologyCommand {
                 service.startsWith(Kinds.SERVICE + ".") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
 
-        new ServiceLogs(
-                        access.readContext(),
-                        clock,
-                        new ServiceLogs.LogRequest(name, follow, tailLimit, start),
-                        options.output().json() ? new JsonOutput(out()) : new HumanOutput(out(), err(), timestamps))
+        ServiceLogs.LogRequest request = new ServiceLogs.LogRequest(name, follow, tailLimit, start);
+        new ServiceLogs(access.readContext(), clock, request, new LogOutput(printer(), out(), err(), timestamps))
                 .stream();
         return ExitCode.SUCCESS;
     }
 
-    private record HumanOutput(PrintWriter out, PrintWriter err, boolean timestamps)
+    private record LogOutput(LinePrinter printer, PrintWriter out, PrintWriter err, boolean timestamps)
             implements ServiceLogs.LogListener {
-        @Override
-        public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
-            PrintWriter writer = isStderr ? err : out;
-            writer.println(name + " | " + (timestamps ? timestamp + " " : "") + text);
-            writer.flush();
-        }
-
-        @Override
-        public void onNotice(String text) {
-            err.println("Note: " + text);
-            err.flush();
-        }
-    }
-
-    private record JsonOutput(PrintWriter out) implements ServiceLogs.LogListener {
         @Override
         public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
             // The name has the form TASK@HOST. The host may be missing.
             String[] parts = name.split("@", 2);
-            emit(JsonWriter.object()
-                    .with("type", "log")
-                    .with("task", parts[0])
-                    .with("host", parts.length > 1 ? parts[1] : "")
-                    .with("at", timestamp.toString())
-                    .with("stream", isStderr ? "stderr" : "stdout")
-                    .with("text", text));
+            printer.print(
+                    isStderr ? err : out,
+                    name + " | " + (timestamps ? timestamp + " " : "") + text,
+                    LinePrinter.event("log")
+                            .with("task", parts[0])
+                            .with("host", parts.length > 1 ? parts[1] : "")
+                            .with("at", timestamp.toString())
+                            .with("stream", isStderr ? "stderr" : "stdout")
+                            .with("text", text));
         }
 
         @Override
         public void onNotice(String text) {
-            emit(JsonWriter.object().with("type", "remark").with("text", text));
-        }
-
-        private void emit(JsonWriter.Fields fields) {
-            out.println(JsonWriter.toJson(fields));
-            out.flush();
+            printer.print(err, "Note: " + text, LinePrinter.event("remark").with("text", text));
         }
     }
 

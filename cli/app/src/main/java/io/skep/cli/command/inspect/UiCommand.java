@@ -1,19 +1,18 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.report.LinePrinter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.ui.FleetApi;
 import io.skep.cli.ui.UiServer;
 import io.skep.cli.ui.watch.FleetWatcher;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.DurationSyntax;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -75,15 +74,12 @@ public final class UiCommand extends TopologyCommand {
         try (FleetWatcher watcher = new FleetWatcher(session, initial, intervals, doctor);
                 UiServer server = UiServer.start(port, new FleetApi(watcher, session.skep()));
                 Signals _ = Signals.install(stopped::countDown)) {
-            PrintWriter out = out();
-            out.println(
-                    options.output().json()
-                            ? JsonWriter.toJson(JsonWriter.object()
-                                    .with("type", "listening")
-                                    .with("url", server.url()))
-                            : "Open this URL in a browser. Keep it private, because it contains the access token.\n\n    "
-                                    + server.url() + "\n\nPress Ctrl-C to stop.");
-            out.flush();
+            printer()
+                    .print(
+                            out(),
+                            "Open this URL in a browser. Keep it private, because it contains the access token.\n\n    "
+                                    + server.url() + "\n\nPress Ctrl-C to stop.",
+                            LinePrinter.event("listening").with("url", server.url()));
             stopped.await();
         }
         return ExitCode.SUCCESS;
