@@ -3,8 +3,7 @@ package io.skep.cli.command.connect;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.operation.SelectedHost;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Opens a shell or runs a command on a host, using this machine's {@code ssh} and the generated SSH configuration. */
@@ -32,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."
         },
         footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
-public final class SshCommand extends ChildCommand {
+public final class SshCommand extends EvaluatingCommand {
     private static final String PROGRAM = "ssh";
 
     @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
@@ -44,12 +42,9 @@ public final class SshCommand extends ChildCommand {
             description = "A command to run, after --. Default: open a shell.")
     private final List<String> remoteCommand = new ArrayList<>();
 
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
-
     @Override
     public Integer call() throws InterruptedException {
-        Optional<State> state = StateLocalizer.loadState(skep(), variables.inputs(skep().directory()));
+        Optional<State> state = StateLocalizer.loadState(skep(), inputs());
         SelectedHost selected = SelectedHost.find(host, state);
         new LocalPaths(skep().directory())
                 .missingGeneratedKey(selected.resourceState().outputs())

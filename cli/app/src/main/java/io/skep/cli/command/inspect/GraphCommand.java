@@ -3,15 +3,13 @@ package io.skep.cli.command.inspect;
 import io.skep.cli.graph.DotRenderer;
 import io.skep.cli.graph.MermaidRenderer;
 import io.skep.cli.graph.SvgRenderer;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.graph.DependencyGraph;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints the dependency graph of a topology or a saved plan. Contacts no host. */
@@ -19,9 +17,7 @@ import picocli.CommandLine.Option;
         name = "graph",
         description = "Print the dependency graph of resources or plan steps.",
         footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
-public final class GraphCommand extends ChildCommand {
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class GraphCommand extends EvaluatingCommand {
 
     /** The output formats. */
     enum GraphFormat {
@@ -44,7 +40,7 @@ public final class GraphCommand extends ChildCommand {
     @Override
     public Integer call() {
         Optional<DependencyGraph> graph = plan == null
-                ? loadTopology(variables).map(topology -> DependencyGraph.of(topology.resources()))
+                ? loadTopology().map(topology -> DependencyGraph.of(topology.resources()))
                 : Optional.of(DependencyGraph.of(skep().readPlan(plan)));
         graph.ifPresent(found -> out().print(render(found)));
         out().flush();

@@ -1,8 +1,6 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.cli.context.BackendConfig;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.HistoryJson;
 import io.skep.cli.view.HistoryView;
@@ -15,7 +13,6 @@ import io.skep.plans.failure.UserError;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,10 +24,7 @@ import picocli.CommandLine.Parameters;
             "Lists the runs that changed this workspace's state or cluster, newest first. Takes no lock and contacts no host."
         },
         footer = {"  skep history", "  skep history 12", "  skep history -limit=0 -json"})
-public final class HistoryCommand extends ChildCommand {
-
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class HistoryCommand extends EvaluatingCommand {
 
     @Parameters(paramLabel = "RUN", arity = "0..1", description = "The number of a run to show in full.")
     private @Nullable Long serial;
@@ -46,8 +40,7 @@ public final class HistoryCommand extends ChildCommand {
         if (limit < 0) {
             throw new UserError("Invalid value -limit=" + limit + ": expected a number of runs, or 0 for all.");
         }
-        BackendStateStore store = BackendConfig.current(skep(), variables.inputs(skep().directory()))
-                .store();
+        BackendStateStore store = backend().store();
         try {
             // Load the state only to learn which parts of addresses are sensitive, so that the output can hide them.
             store.load();

@@ -1,9 +1,7 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.BackendConfig;
 import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.store.Leases;
 import io.skep.plans.core.store.LockHolder;
@@ -11,7 +9,6 @@ import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.failure.UserError;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "If the process that held the lock is still running, it can no longer write to the state."
         },
         footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
-public final class ForceUnlockCommand extends ChildCommand {
+public final class ForceUnlockCommand extends EvaluatingCommand {
     @Parameters(paramLabel = "ID", description = "The lock ID, as printed by skep lock show.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String id;
@@ -33,14 +30,9 @@ public final class ForceUnlockCommand extends ChildCommand {
     @Option(names = "--force", description = "Skip interactive approval.")
     private boolean force;
 
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
-
     @Override
     public Integer call() {
-        Leases leases = BackendConfig.current(skep(), variables.inputs(skep().directory()))
-                .store()
-                .leases();
+        Leases leases = backend().store().leases();
         Optional<ServerLock> serverLock = leases.serverLock();
         if (serverLock.filter(lock -> lock.id().equals(id)).isPresent()) {
             return releaseServerLock(leases, serverLock.get());

@@ -1,8 +1,6 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.BackendConfig;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.warning.CommandWarnings;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -30,18 +27,13 @@ import picocli.CommandLine.Option;
         name = "show",
         description = "Show the lock holder and whether it is still running.",
         footer = "  skep lock show -json")
-public final class LockShowCommand extends ChildCommand {
+public final class LockShowCommand extends EvaluatingCommand {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
-
     @Override
     public Integer call() {
-        Leases leases = BackendConfig.current(skep(), variables.inputs(skep().directory()))
-                .store()
-                .leases();
+        Leases leases = backend().store().leases();
         Optional<LockHolder> holder = leases.holder();
         Optional<ServerLock> serverLock = serverLock(leases);
         if (json) {

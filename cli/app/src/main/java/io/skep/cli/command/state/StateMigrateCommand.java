@@ -3,8 +3,8 @@ package io.skep.cli.command.state;
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
-import io.skep.cli.session.BackendOptions;
-import io.skep.cli.session.ChildCommand;
+import io.skep.cli.session.EvaluatingCommand;
+import io.skep.cli.session.LockOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.cli.warning.WarningLine;
@@ -34,14 +34,14 @@ import picocli.CommandLine.Mixin;
             "The backend is configured in skep { state { ... } }."
         },
         footer = "  skep state migrate")
-public final class StateMigrateCommand extends ChildCommand {
+public final class StateMigrateCommand extends EvaluatingCommand {
 
     @Mixin
-    private final BackendOptions options = new BackendOptions();
+    private final LockOptions lock = new LockOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        BackendConfig backend = options.backend();
+        BackendConfig backend = backend();
         if (backend.settings().backend().isEmpty()) {
             throw new UserError("The topology configures no backend, so the state stays in .skep. Configure one like"
                     + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
@@ -53,14 +53,14 @@ public final class StateMigrateCommand extends ChildCommand {
         BackendStateStore source =
                 backend.withLocalBackend().allowingPlaintext().store();
         BackendStateStore destination = backend.store();
-        if (!LocalStateStore.exists(backend.skep().dataDirectory())) {
+        if (!LocalStateStore.exists(skep().dataDirectory())) {
             throw new UserError(
                     "There is no local state to migrate to " + destination.location() + ". Nothing was changed.",
                     NextStep.manual(
                             "To move a state from another backend, run `skep state pull >state.json` with the old state block, and `skep state push state.json` with the new one."));
         }
-        try (StateLock _ = options.lock().acquire(source, "state migrate");
-                StateLock _ = options.lock().acquire(destination, "state migrate")) {
+        try (StateLock _ = lock.acquire(source, "state migrate");
+                StateLock _ = lock.acquire(destination, "state migrate")) {
             State state = source.load().orElseThrow(StateUpdate::noStateError);
             backend.requireCanStore(state);
             if (destination.generations().latestSerial().orElse(0L) > 0) {
@@ -70,14 +70,14 @@ public final class StateMigrateCommand extends ChildCommand {
             }
             source.history()
                     .copyTo(destination.history())
-                    .forEach(warning -> options.print(WarningLine.of(CommandWarnings.HISTORY_INCOMPLETE.of(warning))));
+                    .forEach(warning -> out().println(WarningLine.of(CommandWarnings.HISTORY_INCOMPLETE.of(warning))));
             State moved = destination.supersede(state);
-            options.print("Migrated the state to " + destination.location() + ", with "
+            out().println("Migrated the state to " + destination.location() + ", with "
                     + moved.resourceCount() + " resources and serial " + moved.serial()
                     + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
-        archiveLocalState(backend.skep().dataDirectory());
-        Workspaces.warnOfOthers(backend.skep(), options.inputs(), "state migrate");
+        archiveLocalState(skep().dataDirectory());
+        Workspaces.warnOfOthers(skep(), inputs(), "state migrate");
         return ExitCode.SUCCESS.number();
     }
 
@@ -88,8 +88,8 @@ public final class StateMigrateCommand extends ChildCommand {
     private void declareName(BackendConfig backend) {
         String location = backend.store().location();
         String name = backend.settings().name().text();
-        String file = NameDeclaration.add(backend.skep().directory(), name);
-        options.print("Added name = \"" + name + "\" to the skep block in " + file
+        String file = NameDeclaration.add(skep().directory(), name);
+        out().println("Added name = \"" + name + "\" to the skep block in " + file
                 + ". Commit it, and every checkout finds the state in " + location + ".");
     }
 

@@ -2,8 +2,8 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.operation.StateUpdate;
-import io.skep.cli.session.BackendOptions;
-import io.skep.cli.session.ChildCommand;
+import io.skep.cli.session.EvaluatingCommand;
+import io.skep.cli.session.LockOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.cli.warning.WarningLine;
@@ -27,30 +27,30 @@ import picocli.CommandLine.Mixin;
             "Run it after changing the key, or after turning encryption on. Covers all generations."
         },
         footer = "  skep state rekey")
-public final class StateRekeyCommand extends ChildCommand {
+public final class StateRekeyCommand extends EvaluatingCommand {
     @Mixin
-    private final BackendOptions options = new BackendOptions();
+    private final LockOptions lock = new LockOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        BackendConfig backend = options.backend().allowingPlaintext();
+        BackendConfig backend = backend().allowingPlaintext();
         BackendStateStore store = backend.store();
         Path directory = backend.workspace().directory();
-        try (StateLock _ = options.lock().acquire(store, "state rekey")) {
+        try (StateLock _ = lock.acquire(store, "state rekey")) {
             State state = store.load().orElseThrow(StateUpdate::noStateError);
             backend.requireCanStore(state);
             // Replacing the state with itself writes it again, with the current key.
             State written = store.replace(state, state);
             store.reencrypt().forEach(this::warnOfCopy);
-            options.print(
-                    backend.encryption().isEnabled()
-                            ? "The state and its generations are now encrypted with the current key. The serial is "
-                                    + written.serial() + "."
-                            : "No key is configured, so the state and its generations are now unencrypted. The serial is "
-                                    + written.serial() + ".");
+            out().println(
+                            backend.encryption().isEnabled()
+                                    ? "The state and its generations are now encrypted with the current key. The serial is "
+                                            + written.serial() + "."
+                                    : "No key is configured, so the state and its generations are now unencrypted. The serial is "
+                                            + written.serial() + ".");
             if (!backend.encryption().isEnabled()
                     && !new KeyDirectory(directory).read().isEmpty()) {
-                options.print("Without encryption, the backend does not store the SSH keys or the CA. Back up "
+                out().println("Without encryption, the backend does not store the SSH keys or the CA. Back up "
                         + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
             }
         }
@@ -61,7 +61,7 @@ public final class StateRekeyCommand extends ChildCommand {
     }
 
     private void warnOfCopy(String detail) {
-        options.print(WarningLine.of(CommandWarnings.STATE_COPY_NOT_REKEYED.of(detail)));
+        out().println(WarningLine.of(CommandWarnings.STATE_COPY_NOT_REKEYED.of(detail)));
     }
 
     /** Warns about copies of the state that are still readable without the new key. */
@@ -74,10 +74,9 @@ public final class StateRekeyCommand extends ChildCommand {
                 files.filter(file ->
                                 directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))
                         .sorted()
-                        .forEach(file ->
-                                warnOfCopy("The backup " + backend.skep().displayPath(file)
-                                        + " was not re-encrypted, so it may be readable without the current key."
-                                        + " Delete it if you no longer need it."));
+                        .forEach(file -> warnOfCopy("The backup " + skep().displayPath(file)
+                                + " was not re-encrypted, so it may be readable without the current key."
+                                + " Delete it if you no longer need it."));
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot read the directory " + directory, e);
             }

@@ -1,7 +1,6 @@
 package io.skep.cli.command.tools;
 
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.cli.warning.WarningLine;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Packs the engine and the images that air-gapped hosts need into one file. Contacts no host. */
@@ -37,9 +35,7 @@ import picocli.CommandLine.Option;
             "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."
         },
         footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")
-public final class BundleCommand extends ChildCommand {
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class BundleCommand extends EvaluatingCommand {
 
     @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: site.skepbundle.")
     private Path outputFile = Path.of("site.skepbundle");
@@ -73,7 +69,7 @@ public final class BundleCommand extends ChildCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<Topology> topology = loadTopology(variables);
+        Optional<Topology> topology = loadTopology();
         if (topology.isEmpty()) {
             return ExitCode.FAILED.number();
         }

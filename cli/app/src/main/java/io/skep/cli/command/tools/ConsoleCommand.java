@@ -1,8 +1,7 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;
@@ -24,7 +23,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /**
  * Implements {@code skep console}, which evaluates one expression per line against the topology and the state, without
@@ -35,9 +33,7 @@ import picocli.CommandLine.Mixin;
         name = "console",
         description = {"Evaluate expressions interactively.", "Reads one expression per line from standard input."},
         footer = "  skep console -var workers=5")
-public final class ConsoleCommand extends ChildCommand {
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class ConsoleCommand extends EvaluatingCommand {
 
     @Override
     public Integer call() throws IOException {
@@ -52,7 +48,7 @@ public final class ConsoleCommand extends ChildCommand {
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep().environment(), diagnostics)
                 .withProviders(skep().providerCatalog())
-                .expressionSession(skep().directory(), variables.inputs(skep().directory()), state::resolveKnown);
+                .expressionSession(skep().directory(), inputs(), state::resolveKnown);
         diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
         boolean failed = diagnostics.hasErrors();
 

@@ -4,8 +4,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
 import io.skep.cli.report.JunitTestReporter;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.testrunner.TestFileRunner;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs the topology's test files against simulated infrastructure. Contacts no host and does not change the state. */
@@ -29,9 +27,7 @@ import picocli.CommandLine.Option;
             "Tests never use real hosts, regardless of the topology's drivers, and providers are mocked. Exits with 1 if a test fails."
         },
         footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
-public final class TestCommand extends ChildCommand {
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class TestCommand extends EvaluatingCommand {
 
     @Option(
             names = "--test-directory",
@@ -66,8 +62,7 @@ public final class TestCommand extends ChildCommand {
         if (testFiles.problems().hasErrors()) {
             return ExitCode.FAILED.number();
         }
-        boolean success = TestFileRunner.runAll(
-                        testFiles.files(), skep(), variables.inputs(skep().directory()), reporter, PlanJson::toValue)
+        boolean success = TestFileRunner.runAll(testFiles.files(), skep(), inputs(), reporter, PlanJson::toValue)
                 .isSuccess();
         return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }

@@ -2,8 +2,7 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.TopologyValidation;
-import io.skep.cli.session.ChildCommand;
-import io.skep.cli.session.VariableOptions;
+import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Checks the topology and its test files, without reading the state or contacting any host. */
@@ -23,9 +21,7 @@ import picocli.CommandLine.Option;
         name = "validate",
         description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."},
         footer = "  skep validate")
-public final class ValidateCommand extends ChildCommand {
-    @Mixin
-    private final VariableOptions variables = new VariableOptions();
+public final class ValidateCommand extends EvaluatingCommand {
 
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
@@ -46,8 +42,8 @@ public final class ValidateCommand extends ChildCommand {
     @Override
     public Integer call() throws InterruptedException {
         CommandContext context = skep().context();
-        TopologyValidation validation = TopologyValidation.of(
-                skep(), variables.inputs(skep().directory()), noTests ? Optional.empty() : Optional.of(testDirectory));
+        TopologyValidation validation =
+                TopologyValidation.of(skep(), inputs(), noTests ? Optional.empty() : Optional.of(testDirectory));
         List<Diagnostic> problems = validation.problems();
         Sources sources = validation.sources();
         boolean valid = validation.isValid();
