@@ -11,7 +11,6 @@ import io.skep.cli.report.Reporter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CapacityErrors;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.message.HostMessages;
@@ -67,12 +66,11 @@ import java.util.stream.Stream;
  */
 public final class ApplyWorkflow {
     private final CommandSession session;
-    private final OutputOptions outputOptions;
     private final boolean autoApprove;
     private final boolean runPreflight;
 
-    public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove) {
-        this(session, outputOptions, autoApprove, /* runPreflight= */ true);
+    public ApplyWorkflow(CommandSession session, boolean autoApprove) {
+        this(session, autoApprove, /* runPreflight= */ true);
     }
 
     /**
@@ -80,10 +78,8 @@ public final class ApplyWorkflow {
      *
      * @param runPreflight whether to run the preflight checks before the first step
      */
-    public ApplyWorkflow(
-            CommandSession session, OutputOptions outputOptions, boolean autoApprove, boolean runPreflight) {
+    public ApplyWorkflow(CommandSession session, boolean autoApprove, boolean runPreflight) {
         this.session = session;
-        this.outputOptions = outputOptions;
         this.autoApprove = autoApprove;
         this.runPreflight = runPreflight;
     }
@@ -130,7 +126,7 @@ public final class ApplyWorkflow {
     /** Asks the user to approve a plan. Only {@code yes} is accepted, and it may come from a pipe. */
     private boolean isApproved(Plan plan, String operation) {
         Optional<String> answer = Optional.empty();
-        if (outputOptions.canPrompt()) {
+        if (session.output().canPrompt()) {
             String question = operation.equals("destroy")
                     ? "Destroy all of these resources"
                     : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
@@ -160,7 +156,7 @@ public final class ApplyWorkflow {
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
         Optional<ExitCode> declined =
-                autoApprove ? Optional.empty() : localChanges.ask(session.skep().context(), outputOptions);
+                autoApprove ? Optional.empty() : localChanges.ask(session.skep().context(), session.output());
         if (declined.isPresent()) {
             return declined.get();
         }

@@ -1,6 +1,7 @@
 package io.skep.cli.operation;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
@@ -23,6 +24,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.effect.Exemption;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -32,6 +34,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -42,7 +45,6 @@ public final class CommandRun {
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    private final SessionOptions options;
     private final CommandSession session;
     private final Topology topology;
     private final LoadedTopology loaded;
@@ -64,9 +66,7 @@ public final class CommandRun {
         ExitCode run(CommandRun run) throws InterruptedException;
     }
 
-    private CommandRun(
-            SessionOptions options, CommandSession session, Topology topology, LoadedTopology loaded, Locking locking) {
-        this.options = options;
+    private CommandRun(CommandSession session, Topology topology, LoadedTopology loaded, Locking locking) {
         this.session = session;
         this.topology = topology;
         this.loaded = loaded;
@@ -81,7 +81,7 @@ public final class CommandRun {
      */
     public static int run(SessionOptions options, boolean mayAsk, Body body) throws Exception {
         Locking locking = mayAsk && options.output().canPrompt() ? Locking.FOR_STEPS : Locking.THROUGHOUT;
-        return options.run(session -> run(options, session, locking, body));
+        return options.run(session -> run(session, locking, body));
     }
 
     /**
@@ -91,18 +91,17 @@ public final class CommandRun {
     public static int runDespiteLock(SessionOptions options, Body body) throws Exception {
         return options.run(session -> {
             try {
-                return run(options, session, Locking.THROUGHOUT, body);
+                return run(session, Locking.THROUGHOUT, body);
             } catch (StateLockedException _) {
                 session.reporter().hint("Another run holds the state's lock, so this one will not be in the history.");
-                return run(options, session, Locking.NONE, body);
+                return run(session, Locking.NONE, body);
             }
         });
     }
 
-    private static ExitCode run(SessionOptions options, CommandSession session, Locking locking, Body body)
-            throws InterruptedException {
+    private static ExitCode run(CommandSession session, Locking locking, Body body) throws InterruptedException {
         return session.withCurrentTopology((topology, loaded) -> {
-            CommandRun run = new CommandRun(options, session, topology, loaded, locking);
+            CommandRun run = new CommandRun(session, topology, loaded, locking);
             if (session.store()
                     .load()
                     .filter(state -> !state.resources().isEmpty())
@@ -182,8 +181,19 @@ public final class CommandRun {
                 ? context.withStore(new OrphanStateStore(cluster.state()), context.dataDirectory())
                 : context;
         boolean runPreflight = !chosen.exemptions().contains(Exemption.PREFLIGHT);
-        return new ApplyWorkflow(session, options.output(), /* autoApprove= */ true, runPreflight)
+        return new ApplyWorkflow(session, /* autoApprove= */ true, runPreflight)
                 .run(plan, resolver(), adaptContext, refresh, resume);
+    }
+
+    /** Like {@link #execute}, but prints a last line if all steps have succeeded, and returns the command's exit code. */
+    public ExitCode complete(
+            AppliedCluster cluster, ChosenSteps chosen, Approval approval, NextStep resume, Supplier<String> lastLine)
+            throws InterruptedException {
+        Optional<ExitCode> failure = execute(cluster, chosen, approval, resume);
+        if (failure.isEmpty()) {
+            print("\n" + lastLine.get());
+        }
+        return failure.orElse(ExitCode.SUCCESS);
     }
 
     /**
@@ -209,7 +219,17 @@ public final class CommandRun {
 
     /** Returns an approval that asks the user to type {@code yes}, unless {@code -auto-approve} is set. */
     public Approval confirmation(String question, NextStep command, boolean autoApprove) {
-        return autoApprove ? Approval.NONE : _ -> options.ask("\n" + question, commandLine(command) + " -auto-approve");
+        return autoApprove ? Approval.NONE : _ -> ask(question, commandLine(command) + " -auto-approve");
+    }
+
+    private Optional<ExitCode> ask(String question, String withoutQuestion) {
+        if (!session.output().canPrompt()) {
+            throw new UserError(
+                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
+                            + withoutQuestion);
+        }
+        return ConfirmationPrompt.requiringYes(session.skep().context(), "\n" + question)
+                .ask(withoutQuestion);
     }
 
     public Instant startTime() {
@@ -241,6 +261,6 @@ public final class CommandRun {
     }
 
     private OperationContext operationContext() {
-        return session.operationContext(resolver(), session.reporter().display());
+        return session.operationContext(resolver());
     }
 }

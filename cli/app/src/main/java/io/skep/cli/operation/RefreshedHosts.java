@@ -32,8 +32,7 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> observed,
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
         hosts.keySet().removeIf(address -> !address.is(Kinds.HOST));
         State state = session.store().load().orElseGet(() -> State.empty("none", topology.name()));
-        RefreshResult result = new RefreshOperation(session.operationContext(
-                        loaded.resolver(), session.reporter().display()))
+        RefreshResult result = new RefreshOperation(session.operationContext(loaded.resolver()))
                 .run(state, hosts, topology.name(), topology.directives());
         TreeMap<Address, Observed> observed = new TreeMap<>(result.observed());
         observed.keySet().retainAll(hosts.keySet());

@@ -44,10 +44,7 @@ public final class SwarmQuery {
                         + session.skep().invocation() + " apply` to create them.");
             }
             try {
-                HostAccess access = HostAccess.of(
-                        session.operationContext(
-                                loaded.resolver(), session.reporter().display()),
-                        state.get());
+                HostAccess access = HostAccess.of(session.operationContext(loaded.resolver()), state.get());
                 if (showsSwarm) {
                     StoredSecrets.learn(access, state.get(), topology);
                 }

@@ -49,6 +49,7 @@ import java.util.UUID;
 public final class CommandSession implements FleetWatcher.Source, AutoCloseable {
     private final SkepCommand skep;
     private final PlanningOptions options;
+    private final OutputOptions output;
     private final Reporter reporter;
     private final Components components;
     private final HostConnections connections;
@@ -67,9 +68,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Empty until the backend is first needed. */
     private Optional<BackendConfig> backend = Optional.empty();
 
-    private CommandSession(SkepCommand skep, PlanningOptions options, Reporter reporter) {
+    private CommandSession(SkepCommand skep, PlanningOptions options, OutputOptions output, Reporter reporter) {
         this.skep = skep;
         this.options = options;
+        this.output = output;
         this.reporter = reporter;
         this.components = skep.context().components().get();
         this.connections =
@@ -109,7 +111,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                                 outputOptions.compactWarnings(),
                                 outputOptions.plainProgress(),
                                 skep.advice());
-                CommandSession session = new CommandSession(skep, options, reporter)) {
+                CommandSession session = new CommandSession(skep, options, outputOptions, reporter)) {
             try {
                 session.planner.readPrices();
                 exitCode = action.run(session).number();
@@ -159,6 +161,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     public PlanningOptions options() {
         return options;
+    }
+
+    public OutputOptions output() {
+        return output;
     }
 
     /** Loads the topology in the working directory without reporting anything. */
@@ -351,6 +357,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 options.lock().timeout(),
                 skep.context().redactor(),
                 skep.providers());
+    }
+
+    /** Creates the context for an operation whose progress the reporter shows. */
+    public OperationContext operationContext(ValueResolver resolver) {
+        return operationContext(resolver, reporter.display());
     }
 
     private static boolean isAboutProviderConfiguration(Event event) {

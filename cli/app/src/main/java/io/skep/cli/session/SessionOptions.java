@@ -3,12 +3,8 @@ package io.skep.cli.session;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.FailurePrinter;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.VariableInput;
-import io.skep.plans.failure.UserError;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,21 +49,6 @@ public final class SessionOptions {
         CommandContext context = skep().context();
         CommandContext redirected = context.redirected(context.in(), context.err(), context.err());
         return CommandSession.run(skep(), redirected, planning, output, action);
-    }
-
-    /**
-     * Asks the user to confirm an operation by typing {@code yes}. Returns the exit code if the user declines.
-     *
-     * @param commandLine the command that skips the question
-     * @throws UserError if prompts are disabled
-     */
-    public Optional<ExitCode> ask(String question, String commandLine) {
-        if (!output.canPrompt()) {
-            throw new UserError(
-                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
-                            + commandLine);
-        }
-        return ConfirmationPrompt.requiringYes(skep().context(), question).ask(commandLine);
     }
 
     /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */

@@ -94,7 +94,8 @@ public final class SessionPlanner {
         Optional<State> trusted = options.refresh() || options.mode() != PlanOptions.Mode.NORMAL
                 ? Optional.empty()
                 : session.store().load();
-        if (trusted.isPresent() && new RefreshOperation(context(loaded.resolver())).findsSilentHost(trusted.get())) {
+        if (trusted.isPresent()
+                && new RefreshOperation(session.operationContext(loaded.resolver())).findsSilentHost(trusted.get())) {
             session.reporter().hint("A host does not answer, so skep refreshes despite -refresh=false.");
             return plan(topology, loaded, options.refreshing(), LoginCheck::beforeApply);
         }
@@ -111,7 +112,7 @@ public final class SessionPlanner {
             Topology topology, LoadedTopology loaded, PlanOptions options, UnaryOperator<List<Diagnostic>> ownCheck)
             throws InterruptedException {
         PendingFiles.requireNone(session.dataDirectory());
-        OperationContext context = context(loaded.resolver());
+        OperationContext context = session.operationContext(loaded.resolver());
         PlanResult result = new PlanOperation(context).run(topology, options, session::keepRefresh);
         priorOutputs = result.priorOutputs();
         List<Diagnostic> checkResults = new ArrayList<>(context.store().warnings());
@@ -153,7 +154,8 @@ public final class SessionPlanner {
     public Optional<Plan> planWithoutState(Topology topology, LoadedTopology loaded, State empty)
             throws InterruptedException {
         PlanOptions options = session.options().toPlanOptions(false);
-        PlanResult result = new PlanOperation(context(loaded.resolver())).runWithoutState(topology, empty, options);
+        PlanResult result = new PlanOperation(session.operationContext(loaded.resolver()))
+                .runWithoutState(topology, empty, options);
         return complete(result, loaded, options, List.of());
     }
 
@@ -215,12 +217,12 @@ public final class SessionPlanner {
      * @throws PreflightFailure if a host certainly cannot be created, or {@code -strict} rejects the plan
      */
     public Plan checkAndShow(Plan planned, ValueResolver resolver) throws InterruptedException {
-        return showChecked(planned, AccountCheck.of(planned, context(resolver)));
+        return showChecked(planned, AccountCheck.of(planned, session.operationContext(resolver)));
     }
 
     /** Does what {@link #checkAndShow} does for a plan that this run will apply, with {@link AccountCheck#beforeApply}. */
     public Plan checkAndShowForApply(Plan planned, ValueResolver resolver) throws InterruptedException {
-        return showChecked(planned, AccountCheck.beforeApply(planned, context(resolver)));
+        return showChecked(planned, AccountCheck.beforeApply(planned, session.operationContext(resolver)));
     }
 
     private Plan showChecked(Plan planned, AccountCheck check) {
@@ -243,7 +245,7 @@ public final class SessionPlanner {
      * @throws PreflightFailure if a host certainly cannot be created
      */
     public void checkAccounts(Plan plan, ValueResolver resolver) throws InterruptedException {
-        AccountCheck check = AccountCheck.beforeApply(plan, context(resolver));
+        AccountCheck check = AccountCheck.beforeApply(plan, session.operationContext(resolver));
         check.hostsByAccount().forEach(session.reporter()::account);
         // The plan has already warned that a machine is deleted first, and the user has approved it.
         reportAccountProblems(check.diagnostics().stream()
@@ -279,10 +281,6 @@ public final class SessionPlanner {
 
     private Plan redacted(Plan plan) {
         return plan.withWarningTexts(session.skep().context().redactor()::redactOwn);
-    }
-
-    private OperationContext context(ValueResolver resolver) {
-        return session.operationContext(resolver, session.reporter().display());
     }
 
     private static boolean hasErrors(List<Diagnostic> diagnostics) {

@@ -18,7 +18,6 @@ import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,13 +59,14 @@ public final class ActivateCommand extends TopologyCommand {
             return ExitCode.SUCCESS;
         }
 
-        Optional<ExitCode> failure = run.execute(cluster, chosen, Approval.NONE, NextStep.skep("activate", hosts));
-        if (failure.isEmpty()) {
-            run.print("\n" + DrainCommand.subjectWithVerb(chosen.subjects()) + " active again."
-                    + driftNote(run.topology(), chosen.subjects()) + " To redistribute the running tasks, run `"
-                    + skep().invocation() + " rebalance`.");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                chosen,
+                Approval.NONE,
+                NextStep.skep("activate", hosts),
+                () -> DrainCommand.subjectWithVerb(chosen.subjects()) + " active again."
+                        + driftNote(run.topology(), chosen.subjects()) + " To redistribute the running tasks, run `"
+                        + skep().invocation() + " rebalance`.");
     }
 
     /**

@@ -3,7 +3,6 @@ package io.skep.cli.command.operate;
 import io.skep.cli.operation.Approval;
 import io.skep.cli.operation.CommandRun;
 import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.failure.NextStep;
 import java.util.Optional;
@@ -23,13 +22,13 @@ final class DisasterApproval {
     }
 
     /** Asks for the topology's name, unless {@code -auto-approve} is set. */
-    static Approval declared(CommandRun run, OutputOptions output, boolean autoApprove, NextStep command) {
+    static Approval declared(CommandRun run, boolean autoApprove, NextStep command) {
         return plan -> {
             ConfirmationPrompt prompt =
                     ConfirmationPrompt.requiringName(run.session().skep().context(), plan.topology());
             if (autoApprove) {
                 return Optional.empty();
-            } else if (output.canPrompt()) {
+            } else if (run.session().output().canPrompt()) {
                 return prompt.ask(run.commandLine(command) + " -auto-approve");
             }
             run.print("Canceled. Nothing was changed.");

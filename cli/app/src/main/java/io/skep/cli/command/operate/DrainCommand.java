@@ -94,11 +94,12 @@ public final class DrainCommand extends TopologyCommand {
         Approval question =
                 run.confirmation(names(nodes) + " will be drained. Continue?", resume(), /* autoApprove= */ false);
         Approval ifRisky = plan -> mayAsk && isRisky(plan) ? question.decline(plan) : Optional.empty();
-        Optional<ExitCode> failure = run.execute(cluster, chosen, ifRisky, resume());
-        if (failure.isEmpty()) {
-            run.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(run.topology(), nodes));
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                chosen,
+                ifRisky,
+                resume(),
+                () -> subjectWithVerb(nodes) + " drained." + nextStepHint(run.topology(), nodes));
     }
 
     private static boolean isRisky(Plan plan) {

@@ -17,7 +17,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -55,13 +54,12 @@ enum PowerAction {
 
         NextStep resume = NextStep.skep(command, preflight.addTo(power.arguments()));
         String question = DrainCommand.names(hosts) + " will be " + pastParticiple + ". Continue?";
-        Optional<ExitCode> failure =
-                run.execute(cluster, chosen, run.confirmation(question, resume, power.isAutoApproved()), resume);
-        if (failure.isEmpty()) {
-            run.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "."
-                    + nextStepHint(options, power));
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                chosen,
+                run.confirmation(question, resume, power.isAutoApproved()),
+                resume,
+                () -> DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "." + nextStepHint(options, power));
     }
 
     /** Leaves a host that no longer exists out of {@code -all}, and refuses one that the user has named. */

@@ -16,7 +16,6 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.service.RebalanceOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -66,10 +65,11 @@ public final class RebalanceCommand extends TopologyCommand {
 
         NextStep resume = NextStep.skep("rebalance", services);
         Approval approval = run.confirmation("Rebalance these services?", resume, autoApprove);
-        Optional<ExitCode> failure = run.execute(cluster, operation.steps(cluster.state()), approval, resume);
-        if (failure.isEmpty()) {
-            run.print("\nRebalanced " + Wording.count(operation.uneven().size(), "service") + ".");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                operation.steps(cluster.state()),
+                approval,
+                resume,
+                () -> "Rebalanced " + Wording.count(operation.uneven().size(), "service") + ".");
     }
 }

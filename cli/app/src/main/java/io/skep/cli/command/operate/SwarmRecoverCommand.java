@@ -99,16 +99,16 @@ public final class SwarmRecoverCommand extends TopologyCommand {
 
     private ExitCode execute(CommandRun run, AppliedCluster cluster, Address survivor) throws InterruptedException {
         Approval approval = disaster
-                ? DisasterApproval.declared(run, options.output(), autoApprove, RECOVER)
+                ? DisasterApproval.declared(run, autoApprove, RECOVER)
                 : DisasterApproval.undeclared(
                         run, NextStep.manual("Make sure that the other managers are permanently lost."), RECOVER);
-        Optional<ExitCode> failure = run.execute(
-                cluster, RecoveryChoice.recover(cluster.state(), survivor, run.timestamp()), approval, RECOVER);
-        if (failure.isEmpty()) {
-            run.print("\nThe swarm now runs with one manager. To restore the other managers, run `"
-                    + skep().invocation() + " apply`.");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                RecoveryChoice.recover(cluster.state(), survivor, run.timestamp()),
+                approval,
+                RECOVER,
+                () -> "The swarm now runs with one manager. To restore the other managers, run `" + skep().invocation()
+                        + " apply`.");
     }
 
     private static String describeRecovery(LeaderlessSwarm leaderless, SurvivingManagers survivors) {

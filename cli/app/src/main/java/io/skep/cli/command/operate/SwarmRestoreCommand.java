@@ -75,7 +75,7 @@ public final class SwarmRestoreCommand extends TopologyCommand {
         NextStep resume = NextStep.skep(
                 "swarm restore", preflight.addTo(List.of(String.valueOf(file), "-host=" + host, "-disaster")));
         Approval approval = disaster
-                ? DisasterApproval.declared(run, options.output(), autoApprove, resume)
+                ? DisasterApproval.declared(run, autoApprove, resume)
                 : DisasterApproval.undeclared(run, resume);
         Optional<ExitCode> failure = run.execute(
                 cluster,

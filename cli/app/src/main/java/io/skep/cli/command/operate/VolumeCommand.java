@@ -32,11 +32,9 @@ import io.skep.plans.schedule.SnapshotListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -60,10 +58,7 @@ public final class VolumeCommand extends CommandGroup {
             description = "List declared volumes with their hosts, sizes, backups and old copies.",
             footer = "  skep volume list")
     @UsesFlags(SessionFlags.PARALLELISM)
-    static final class ListVolumes implements Callable<Integer> {
-        @Mixin
-        private final SessionOptions options = new SessionOptions();
-
+    static final class ListVolumes extends TopologyCommand {
         @Override
         public Integer call() throws Exception {
             return options.run(session -> session.withoutNeedingVariables((_, loaded) -> {
@@ -99,8 +94,7 @@ public final class VolumeCommand extends CommandGroup {
     /** Refreshes for a subcommand that changes nothing, and so takes no lock. */
     private static ReadContext refresh(CommandSession session, LoadedTopology loaded, State state)
             throws InterruptedException {
-        return new RefreshOperation(session.operationContext(
-                        loaded.resolver(), session.reporter().display()))
+        return new RefreshOperation(session.operationContext(loaded.resolver()))
                 .run(state)
                 .context();
     }
@@ -139,12 +133,12 @@ public final class VolumeCommand extends CommandGroup {
             AppliedCluster cluster = run.refresh();
             VolumeBackups backups = backups(run, cluster);
             ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.backUp(run.timestamp())));
-            Optional<ExitCode> failure =
-                    run.execute(cluster, steps, Approval.NONE, NextStep.skep("volume", "backup", name));
-            if (failure.isEmpty()) {
-                run.print("\nBacked up volume " + backups.volume().name() + ".");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+            return run.complete(
+                    cluster,
+                    steps,
+                    Approval.NONE,
+                    NextStep.skep("volume", "backup", name),
+                    () -> "Backed up volume " + backups.volume().name() + ".");
         }
     }
 
@@ -166,12 +160,12 @@ public final class VolumeCommand extends CommandGroup {
             AppliedCluster cluster = run.refresh();
             VolumeBackups backups = backups(run, cluster);
             ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.drill(run.timestamp())));
-            Optional<ExitCode> failure =
-                    run.execute(cluster, steps, Approval.NONE, NextStep.skep("volume", "drill", name));
-            if (failure.isEmpty()) {
-                run.print("\nThe newest snapshot of volume " + backups.volume().name() + " passed its drill.");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+            return run.complete(
+                    cluster,
+                    steps,
+                    Approval.NONE,
+                    NextStep.skep("volume", "drill", name),
+                    () -> "The newest snapshot of volume " + backups.volume().name() + " passed its drill.");
         }
     }
 
@@ -219,11 +213,7 @@ public final class VolumeCommand extends CommandGroup {
             },
             footer = "  skep volume erase db.old-20270105-031500")
     @UsesFlags({SessionFlags.PARALLELISM, SessionFlags.LOCKING, SessionFlags.INPUT, SessionFlags.IMPACT})
-    static final class EraseCopies implements Callable<Integer> {
-
-        @Mixin
-        private final SessionOptions options = new SessionOptions();
-
+    static final class EraseCopies extends TopologyCommand {
         @Parameters(
                 paramLabel = "COPY",
                 arity = "1..*",
@@ -257,17 +247,14 @@ public final class VolumeCommand extends CommandGroup {
                     .collect(Collectors.joining()));
 
             String question = erasures.size() == 1 ? "Erase this copy?" : "Erase these copies?";
-            Optional<ExitCode> failure = run.execute(
+            return run.complete(
                     cluster,
                     ChosenSteps.inOrder(erasures.stream()
                             .flatMap(erasure -> erasure.steps().stream())
                             .toList()),
-                    autoApprove ? Approval.NONE : approval(options, run, "erasure", question, again),
-                    NextStep.skep("volume", "list"));
-            if (failure.isEmpty()) {
-                run.print("\nErased " + String.join(", ", names) + ".");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+                    approval(run, autoApprove, "erasure", question, again),
+                    NextStep.skep("volume", "list"),
+                    () -> "Erased " + String.join(", ", names) + ".");
         }
     }
 
@@ -277,11 +264,14 @@ public final class VolumeCommand extends CommandGroup {
      * @param action a noun for the message, such as {@code erasure}
      * @param again the current command, which is suggested with {@code -auto-approve}
      */
-    static Approval approval(SessionOptions options, CommandRun run, String action, String question, NextStep again) {
+    static Approval approval(CommandRun run, boolean autoApprove, String action, String question, NextStep again) {
+        if (autoApprove) {
+            return Approval.NONE;
+        }
         return _ -> {
             ConfirmationPrompt prompt =
-                    ConfirmationPrompt.requiringYes(options.skep().context(), "\n" + question);
-            if (options.output().canPrompt()) {
+                    ConfirmationPrompt.requiringYes(run.session().skep().context(), "\n" + question);
+            if (run.session().output().canPrompt()) {
                 return prompt.ask(run.commandLine(again) + " -auto-approve");
             }
             run.warn(List.of(Diagnostic.error("Refused", "The " + action + " was not approved, so nothing was changed.")

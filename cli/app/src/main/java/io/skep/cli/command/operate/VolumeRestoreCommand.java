@@ -115,20 +115,17 @@ final class VolumeRestoreCommand extends VolumeCommand.OnVolume {
         run.print(restore.description() + "\n");
 
         NextStep again = again("-snapshot=" + restore.snapshot().id());
-        Optional<ExitCode> failure = run.execute(
+        return run.complete(
                 cluster,
                 ChosenSteps.inOrder(List.of(restore.step())),
                 approval(run, "Restore this snapshot?", again),
-                again);
-        if (failure.isEmpty()) {
-            run.print("\nRestored snapshot " + restore.snapshot().id() + " into volume "
-                    + (to == null ? backups.volume().name() : to) + ".");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+                again,
+                () -> "Restored snapshot " + restore.snapshot().id() + " into volume "
+                        + (to == null ? backups.volume().name() : to) + ".");
     }
 
     private Approval approval(CommandRun run, String question, NextStep again) {
-        return autoApprove ? Approval.NONE : VolumeCommand.approval(options, run, "restore", question, again);
+        return VolumeCommand.approval(run, autoApprove, "restore", question, again);
     }
 
     /** Returns this command, with the flag that names what it restores. */

@@ -96,14 +96,7 @@ public final class AdoptCommand extends TopologyCommand {
         HostLogin login = new HostLogin(
                 user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts), Optional.ofNullable(jump));
         if (terraform != null) {
-            return new TakeoverWorkflow(
-                            session,
-                            out,
-                            login,
-                            addresses,
-                            matches,
-                            options.variableInputs(),
-                            options.output().canPrompt())
+            return new TakeoverWorkflow(session, out, login, addresses, matches, options.variableInputs())
                     .run(terraform);
         }
         if (!matches.isEmpty()) {

@@ -28,8 +28,7 @@ record DraftPlan(PlanResult result, SortedMap<Address, Observed> observed, ReadC
 
     static DraftPlan of(CommandSession session, Topology topology, LoadedTopology loaded, State state)
             throws InterruptedException {
-        OperationContext context = session.operationContext(
-                        loaded.resolver(), session.reporter().display())
+        OperationContext context = session.operationContext(loaded.resolver())
                 .withStore(new OrphanStateStore(state), session.dataDirectory());
         List<RefreshSnapshot> refresh = new ArrayList<>();
         PlanResult result = new PlanOperation(context).run(topology, PlanOptions.DEFAULT, refresh::add);

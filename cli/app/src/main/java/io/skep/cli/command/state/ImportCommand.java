@@ -81,8 +81,7 @@ public final class ImportCommand extends TopologyCommand {
             return session.planner().failureExitCode();
         }
         session.planner().show(planned.get(), session.planner().priorOutputs());
-        return new ApplyWorkflow(session, options.output(), /* autoApprove= */ false)
-                .apply(planned.get(), loaded.resolver(), "import");
+        return new ApplyWorkflow(session, /* autoApprove= */ false).apply(planned.get(), loaded.resolver(), "import");
     }
 
     private Address parseAddress() {

@@ -20,7 +20,6 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.refresh.HostAccess;
-import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.SalvageResult;
@@ -94,8 +93,9 @@ public final class OrphansCommand extends TopologyCommand {
             requireLostLineage(session, state, otherWorkspaces, lostLineage);
         }
         OrphanStateStore emptyStore = OrphanStateStore.of(topology.name(), state.lineage(), List.of());
-        TaggedHosts tagged = TaggedHosts.of(
-                HostAccess.of(context(session, loaded), emptyStore.state()).readContext());
+        TaggedHosts tagged =
+                TaggedHosts.of(HostAccess.of(session.operationContext(loaded.resolver()), emptyStore.state())
+                        .readContext());
         // A tagged host is an orphan unless it has another workspace's lineage, or has the current lineage and is in
         // the current state.
         List<TaggedHosts.TaggedHost> orphans = tagged.hosts().stream()
@@ -166,8 +166,8 @@ public final class OrphansCommand extends TopologyCommand {
         }
         // Rebuild the lost state from the hosts' tags, so that an ordinary destroy plan can remove the hosts.
         OrphanStateStore lostStore = OrphanStateStore.of(topology.name(), lineage, targets);
-        PlanResult result =
-                new PlanOperation(lostStore.applyTo(context(session, loaded))).run(topology, PlanOptions.DESTROY);
+        PlanResult result = new PlanOperation(lostStore.applyTo(session.operationContext(loaded.resolver())))
+                .run(topology, PlanOptions.DESTROY);
         Optional<Plan> plan = result.plan();
         if (plan.isEmpty()) {
             session.reporter().diagnostics(result.diagnostics().list(), loaded.sources());
@@ -195,15 +195,11 @@ public final class OrphansCommand extends TopologyCommand {
         if (declined.isPresent()) {
             return declined.get();
         }
-        Optional<ExitCode> failure = new ApplyWorkflow(session, options.output(), /* autoApprove= */ true)
+        Optional<ExitCode> failure = new ApplyWorkflow(session, /* autoApprove= */ true)
                 .run(plan.get(), loaded.resolver(), lostStore::applyTo, Optional.empty(), resume);
         if (failure.isEmpty()) {
             session.reporter().hint("\nDestroyed " + Wording.count(targets.size(), "host") + ".");
         }
         return failure.orElse(ExitCode.SUCCESS);
-    }
-
-    private static OperationContext context(CommandSession session, LoadedTopology loaded) {
-        return session.operationContext(loaded.resolver(), session.reporter().display());
     }
 }

@@ -64,9 +64,7 @@ public final class RecoverCommand extends TopologyCommand {
             SalvageResult salvaged = generation == null ? store.salvage() : loadGeneration(store, generation);
             salvaged.messages().forEach(this::print);
             RecoveryResult recovery = new RecoverOperation(
-                            session.operationContext(
-                                    loaded.resolver(), session.reporter().display()),
-                            session.allResourceTypes())
+                            session.operationContext(loaded.resolver()), session.allResourceTypes())
                     .run(salvaged.state(), Optional.ofNullable(lineage), topology);
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))

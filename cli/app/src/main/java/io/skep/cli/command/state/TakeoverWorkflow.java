@@ -73,8 +73,7 @@ record TakeoverWorkflow(
         HostLogin login,
         List<String> managers,
         Map<String, String> matches,
-        List<VariableInput> variables,
-        boolean canPrompt) {
+        List<VariableInput> variables) {
 
     private static final int MAX_LISTED = 5;
     private static final List<String> LOCK_FILES = List.of(".terraform.lock.hcl", ModuleLock.FILE);
@@ -136,7 +135,7 @@ record TakeoverWorkflow(
                 NextStep.manual("Add -match=" + node.hostname() + "=CHOICE, with one of: " + String.join(", ", choices)
                         + ". \"" + NodeMatch.GENERIC + "\" is a machine that skep does not create, and \""
                         + NodeMatch.SKIP + "\" leaves the node out."));
-        if (!canPrompt) {
+        if (!session.output().canPrompt()) {
             throw undecided;
         }
         CommandContext context = session.skep().context();
@@ -288,11 +287,7 @@ record TakeoverWorkflow(
         }
 
         private void searchSwarm(State state, LoadedTopology loaded) throws InterruptedException {
-            SwarmSearch search = new SwarmSearch(
-                    session.operationContext(
-                            loaded.resolver(), session.reporter().display()),
-                    state,
-                    login);
+            SwarmSearch search = new SwarmSearch(session.operationContext(loaded.resolver()), state, login);
             Optional<LiveSwarm> live = search.find(managers);
             if (live.isEmpty()) {
                 search.noSwarmWarning().ifPresent(warnings::add);

@@ -107,7 +107,7 @@ public final class RehearseCommand extends TopologyCommand {
         Rehearsal rehearsal = new Rehearsal(
                 change,
                 copy,
-                session.operationContext(change.resolver(), reporter.display()),
+                session.operationContext(change.resolver()),
                 session.skep().context().components().get(),
                 reporter,
                 stop,

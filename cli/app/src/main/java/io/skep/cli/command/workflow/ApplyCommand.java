@@ -72,9 +72,8 @@ public final class ApplyCommand extends TopologyCommand {
     }
 
     private ExitCode planAndApply(CommandSession session) throws InterruptedException {
-        return session.withTopology(
-                (topology, loaded) -> new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
-                        .planAndApply(topology, loaded, destroy));
+        return session.withTopology((topology, loaded) ->
+                new ApplyWorkflow(session, autoApprove, !skipPreflight).planAndApply(topology, loaded, destroy));
     }
 
     private ExitCode applySaved(CommandSession session, Path planFile) throws InterruptedException {
@@ -87,7 +86,7 @@ public final class ApplyCommand extends TopologyCommand {
         Plan plan = session.loadSavedPlan(planFile);
         session.planner().requireNoHazard(plan);
         session.reporter().diagnostics(EditedSources.check(plan, session.skep().directory()), Sources.NONE);
-        return new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
+        return new ApplyWorkflow(session, autoApprove, !skipPreflight)
                 .apply(
                         plan,
                         session.resolverFor(plan),

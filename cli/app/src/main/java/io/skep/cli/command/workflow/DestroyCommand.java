@@ -47,8 +47,7 @@ public final class DestroyCommand extends TopologyCommand {
                 autoApprove,
                 session -> session.withTopology((topology, loaded) -> {
                     CommandSession.LockedAction destroy =
-                            () -> new ApplyWorkflow(session, options.output(), autoApprove)
-                                    .planAndApply(topology, loaded, true);
+                            () -> new ApplyWorkflow(session, autoApprove).planAndApply(topology, loaded, true);
                     if (!expired) {
                         return destroy.run();
                     }
