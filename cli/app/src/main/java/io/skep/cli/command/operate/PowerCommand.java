@@ -1,19 +1,62 @@
 package io.skep.cli.command.operate;
 
+import static io.skep.plans.remote.Command.quoteAll;
+
+import io.skep.cli.operate.PowerChoice;
+import io.skep.cli.operate.RestartChoice;
+import io.skep.cli.operation.CommandRun;
 import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.drivers.PowerControl.Power;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.command.AppliedCluster;
+import io.skep.plans.core.command.ChosenSteps;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.manager.HostLookup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands that power hosts off and on. */
 @UsesFlags({SessionFlags.PARALLELISM, SessionFlags.LOCKING, SessionFlags.INPUT, SessionFlags.IMPACT})
 public abstract class PowerCommand extends TopologyCommand {
 
-    @Mixin
-    private final PowerOptions power = new PowerOptions();
+    @Parameters(arity = "0..*", paramLabel = "HOST", description = "Host names or resource addresses.")
+    private final List<String> hostNames = new ArrayList<>();
+
+    @Option(names = "--all", description = "Select every host in the state.")
+    boolean all;
+
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
+    private boolean autoApprove;
+
+    /**
+     * What one of these commands does, with its flags.
+     *
+     * @param command the command that does it again, without the hosts
+     * @param done the word for its result, such as {@code stopped}
+     */
+    record PowerAction(String command, String done, Choice choice) {}
+
+    /** Chooses the steps for some hosts. */
+    interface Choice {
+        ChosenSteps of(AppliedCluster cluster, Topology topology, SortedSet<Address> hosts)
+                throws RemoteException, InterruptedException;
+    }
 
     abstract PowerAction action();
 
@@ -22,9 +65,69 @@ public abstract class PowerCommand extends TopologyCommand {
         return new PreflightOption();
     }
 
+    /** Returns what follows the result in the last line. */
+    String nextStepHint() {
+        return "";
+    }
+
     @Override
     public Integer call() throws Exception {
-        return action().run(options, power, preflight());
+        PowerAction action = action();
+        return CommandRun.run(options, /* mayAsk= */ !autoApprove, run -> execute(action, run));
+    }
+
+    private ExitCode execute(PowerAction action, CommandRun run) throws InterruptedException {
+        SortedSet<Address> selected = selectHosts(run.storedView());
+        AppliedCluster cluster = run.refresh();
+        SortedSet<Address> hosts = existing(selected, cluster, run);
+        ChosenSteps chosen;
+        try {
+            chosen = preflight().applyTo(action.choice().of(cluster, run.topology(), hosts));
+        } catch (RemoteException e) {
+            throw new UserError(
+                    "Nothing was changed: " + e.getMessage()
+                            + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
+                    e);
+        }
+
+        NextStep resume = NextStep.skep(action.command(), preflight().addTo(hostArguments()));
+        String question = DrainCommand.names(hosts) + " will be " + action.done() + ". Continue?";
+        return run.complete(
+                cluster,
+                chosen,
+                run.confirmation(question, resume, autoApprove),
+                resume,
+                () -> DrainCommand.subjectWithVerb(hosts) + " " + action.done() + "." + nextStepHint());
+    }
+
+    private SortedSet<Address> selectHosts(ReadContext context) {
+        if (all == !hostNames.isEmpty()) {
+            throw new UserError("Specify either host names or -all.");
+        }
+        return all ? new TreeSet<>(context.outputs(Kinds.HOST).keySet()) : HostLookup.resolve(context, hostNames);
+    }
+
+    /** Returns the host selection as command-line arguments, for suggesting a command. */
+    List<String> hostArguments() {
+        return all ? List.of("-all") : hostNames;
+    }
+
+    /** Leaves a host that no longer exists out of {@code -all}, and refuses one that the user has named. */
+    private SortedSet<Address> existing(SortedSet<Address> selected, AppliedCluster cluster, CommandRun run) {
+        SortedSet<Address> existing = new TreeSet<>(selected);
+        List<Address> gone = selected.stream()
+                .filter(host -> cluster.view().observed(host) instanceof Observed.Absent)
+                .toList();
+        existing.removeIf(gone::contains);
+        if (gone.isEmpty()) {
+            return existing;
+        }
+        String problem = DrainCommand.subjectWithVerb(gone) + " gone";
+        if (!all || existing.isEmpty()) {
+            throw new PreflightFailure(problem + ". Nothing was changed.", NextStep.skep("apply"));
+        }
+        run.print(problem + ", and left out. The next apply creates missing hosts again.");
+        return existing;
     }
 
     /** Drains hosts and powers them off. */
@@ -51,7 +154,25 @@ public abstract class PowerCommand extends TopologyCommand {
             if (kill && save) {
                 throw new UserError("-kill and -save are mutually exclusive. Specify only one of them.");
             }
-            return kill ? PowerAction.KILL : save ? PowerAction.SAVE : PowerAction.STOP;
+            if (kill) {
+                return new PowerAction("stop -kill", "killed", stopping(Power.KILLED));
+            }
+            return save
+                    ? new PowerAction("stop -save", "saved", stopping(Power.SAVED))
+                    : new PowerAction("stop", "stopped", stopping(Power.OFF));
+        }
+
+        private Choice stopping(Power power) {
+            return (cluster, topology, hosts) -> {
+                PowerChoice choice = new PowerChoice(cluster, topology);
+                return all ? choice.stopAll(hosts, power) : choice.stop(hosts, power);
+            };
+        }
+
+        @Override
+        String nextStepHint() {
+            return " The next apply will start stopped hosts again. To start them yourself, run: " + skep().invocation()
+                    + " start " + quoteAll(hostArguments());
         }
     }
 
@@ -63,7 +184,8 @@ public abstract class PowerCommand extends TopologyCommand {
     public static final class Start extends PowerCommand {
         @Override
         PowerAction action() {
-            return PowerAction.START;
+            return new PowerAction(
+                    "start", "started", (cluster, topology, hosts) -> new PowerChoice(cluster, topology).start(hosts));
         }
     }
 
@@ -91,7 +213,10 @@ public abstract class PowerCommand extends TopologyCommand {
 
         @Override
         PowerAction action() {
-            return force ? PowerAction.FORCED_RESTART : PowerAction.RESTART;
+            return new PowerAction(
+                    force ? "restart -force" : "restart",
+                    "restarted",
+                    (cluster, topology, hosts) -> new RestartChoice(cluster, topology, force).restart(hosts));
         }
     }
 }
