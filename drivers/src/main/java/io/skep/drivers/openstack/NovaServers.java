@@ -260,6 +260,10 @@ record NovaServers(OpenStackClient client) {
         NovaServer server = findById(pathSegment(id))
                 .orElseThrow(() -> new UserError("The OpenStack cloud has no server " + id + " in " + client.location()
                         + ". Run `openstack server list` to see its servers."));
+        setPower(server, desired);
+    }
+
+    void setPower(NovaServer server, Power desired) throws RemoteException, InterruptedException {
         if (desired == Power.ON) {
             start(server);
         } else {

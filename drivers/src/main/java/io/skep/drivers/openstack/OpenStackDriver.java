@@ -206,11 +206,7 @@ public final class OpenStackDriver extends CloudDriver implements PowerControl, 
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        if (desired == Power.ON) {
-            hosts(site).start(tag);
-        } else {
-            hosts(site).stop(tag);
-        }
+        hosts(site).setPower(tag, desired);
     }
 
     @Override

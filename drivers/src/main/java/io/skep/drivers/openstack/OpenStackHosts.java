@@ -3,6 +3,7 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
@@ -132,17 +133,10 @@ record OpenStackHosts(
         return launched;
     }
 
-    void start(HostTag tag) throws RemoteException, InterruptedException {
+    void setPower(HostTag tag, Power desired) throws RemoteException, InterruptedException {
         Optional<NovaServer> server = servers.find(tag);
         if (server.isPresent()) {
-            servers.start(server.get());
-        }
-    }
-
-    void stop(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.find(tag);
-        if (server.isPresent()) {
-            servers.stop(server.get());
+            servers.setPower(server.get(), desired);
         }
     }
 

@@ -31,17 +31,14 @@ record AmiSelector(Ec2Region region) {
         String architecture = architectureOf(settings.instanceType());
         String pattern = configuredImage.isEmpty() ? debianPattern(architecture) : configuredImage;
         String owner = settings.imageOwner().orElse(DEBIAN_ACCOUNT_ID);
-        List<Image> matches = region.call(
+        List<Image> matches = region.list(
                 "DescribeImages",
-                ec2 -> ec2
-                        .describeImagesPaginator(request -> request.owners(owner)
+                ec2 -> ec2.describeImagesPaginator(request -> request.owners(owner)
                                 .filters(
                                         Ec2Region.filter("name", pattern),
                                         Ec2Region.filter("state", "available"),
                                         Ec2Region.filter("architecture", architecture)))
-                        .images()
-                        .stream()
-                        .toList());
+                        .images());
         return newest(matches)
                 .orElseThrow(() ->
                         new UserError("No image in " + region.name() + " matches the name " + pattern + ", the owner "

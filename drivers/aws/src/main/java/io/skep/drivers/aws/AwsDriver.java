@@ -140,11 +140,7 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        if (desired == Power.ON) {
-            hosts().start(site, tag);
-        } else {
-            hosts().stop(site, tag, desired);
-        }
+        hosts().setPower(site, tag, desired);
     }
 
     @Override

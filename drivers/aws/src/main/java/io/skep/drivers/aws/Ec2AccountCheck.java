@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 import software.amazon.awssdk.services.ec2.model.Subnet;
@@ -120,9 +119,7 @@ final class Ec2AccountCheck {
     }
 
     private void checkSubnets(Ec2Region region) throws RemoteException, InterruptedException {
-        List<Subnet> subnets = region.call(
-                "DescribeSubnets",
-                ec2 -> ec2.describeSubnetsPaginator().subnets().stream().toList());
+        List<Subnet> subnets = region.allSubnets();
         defaultVpcOwner = subnets.stream()
                 .filter(subnet -> Boolean.TRUE.equals(subnet.defaultForAz()))
                 .findFirst()
@@ -178,11 +175,7 @@ final class Ec2AccountCheck {
 
     private static InstanceTypeInfo findType(Ec2Region region, String name)
             throws RemoteException, InterruptedException {
-        Filter family = Ec2Region.filter("instance-type", name.split("[.]", -1)[0] + ".*");
-        List<InstanceTypeInfo> types = region.call(
-                "DescribeInstanceTypes",
-                ec2 -> ec2.describeInstanceTypesPaginator(request -> request.filters(family)).instanceTypes().stream()
-                        .toList());
+        List<InstanceTypeInfo> types = region.instanceTypes(name.split("[.]", -1)[0] + ".*");
         return types.stream()
                 .filter(type -> type.instanceTypeAsString().equals(name))
                 .findFirst()

@@ -1,7 +1,10 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.remote.RemoteException;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Signals an error response from EC2. The error code identifies the cause. */
 final class Ec2ApiException extends RemoteException {
@@ -16,6 +19,19 @@ final class Ec2ApiException extends RemoteException {
         this.code = code;
         this.apiMessage = apiMessage;
         this.deniedResource = deniedResource;
+    }
+
+    /** Returns the result of a call, or empty if EC2 refuses it with an expected error. */
+    static <T> Optional<T> tolerate(Predicate<Ec2ApiException> isExpected, ApiCall<T> call)
+            throws RemoteException, InterruptedException {
+        try {
+            return Optional.of(call.call());
+        } catch (Ec2ApiException e) {
+            if (isExpected.test(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Returns the error message from AWS, or an empty string if there was none. */

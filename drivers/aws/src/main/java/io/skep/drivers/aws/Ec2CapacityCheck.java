@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import software.amazon.awssdk.services.ec2.model.Filter;
 
 /** Checks that the zone of each new host offers its instance type, and that EC2 accepts a dry run of its launch. */
 final class Ec2CapacityCheck {
@@ -95,15 +94,8 @@ final class Ec2CapacityCheck {
     private boolean isInFreePlan(Ec2Region region, String type) throws RemoteException, InterruptedException {
         Boolean isEligible = freePlanTypes.get(type);
         if (isEligible == null) {
-            Filter named = Ec2Region.filter("instance-type", type);
-            isEligible = region.call(
-                    "DescribeInstanceTypes",
-                    ec2 ->
-                            ec2
-                                    .describeInstanceTypesPaginator(request -> request.filters(named))
-                                    .instanceTypes()
-                                    .stream()
-                                    .anyMatch(info -> Boolean.TRUE.equals(info.freeTierEligible())));
+            isEligible =
+                    region.instanceTypes(type).stream().anyMatch(info -> Boolean.TRUE.equals(info.freeTierEligible()));
             freePlanTypes.put(type, isEligible);
         }
         return isEligible;

@@ -137,20 +137,11 @@ final class Ec2Hosts {
         return host;
     }
 
-    void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region region = regionOf(site);
-        Optional<Instance> existing = new Ec2Instances(region).find(tag);
-        if (existing.isPresent()) {
-            new InstanceControl(region, tag.name()).resume(existing.get());
-            new InstanceControl(region, tag.name()).awaitRunning(existing.get().instanceId());
-        }
-    }
-
-    void stop(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+    void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
         Ec2Region region = regionOf(site);
         Optional<Instance> instance = new Ec2Instances(region).find(tag);
         if (instance.isPresent()) {
-            new InstanceControl(region, tag.name()).stop(instance.get(), desired);
+            new InstanceControl(region, tag.name()).setPower(instance.get(), desired);
         }
     }
 

@@ -9,9 +9,11 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import software.amazon.awssdk.services.ec2.model.DescribeInstancesResponse;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.Reservation;
 
 /**
  * Looks up instances by their tags, without modifying anything. Terminated instances stay visible for about an hour.
@@ -43,19 +45,11 @@ record Ec2Instances(Ec2Region region) {
 
     /** Returns the instance with an ID. EC2 reports one that it does not list with an error, or with an empty reply. */
     Optional<Instance> findById(String id) throws RemoteException, InterruptedException {
-        try {
-            return region
-                    .call("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
-                    .reservations()
-                    .stream()
-                    .flatMap(reservation -> reservation.instances().stream())
-                    .findFirst();
-        } catch (Ec2ApiException e) {
-            if (e.isNotFound()) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        Optional<DescribeInstancesResponse> reply = Ec2ApiException.tolerate(
+                Ec2ApiException::isNotFound,
+                () -> region.call(
+                        "DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id))));
+        return reply.flatMap(found -> instancesOf(found.reservations()).stream().findFirst());
     }
 
     /** Throws {@link ForeignHost} if another instance has the host's name. */
@@ -86,11 +80,16 @@ record Ec2Instances(Ec2Region region) {
     }
 
     private List<Instance> list(Filter... filters) throws RemoteException, InterruptedException {
-        return region.call(
+        return instancesOf(region.list(
                 "DescribeInstances",
-                ec2 -> ec2.describeInstancesPaginator(request -> request.filters(filters)).reservations().stream()
-                        .flatMap(reservation -> reservation.instances().stream())
-                        .toList());
+                ec2 -> ec2.describeInstancesPaginator(request -> request.filters(filters))
+                        .reservations()));
+    }
+
+    private static List<Instance> instancesOf(List<Reservation> reservations) {
+        return reservations.stream()
+                .flatMap(reservation -> reservation.instances().stream())
+                .toList();
     }
 
     static Ec2Tags tagsOf(Instance instance) {

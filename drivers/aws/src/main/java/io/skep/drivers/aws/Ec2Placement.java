@@ -41,13 +41,12 @@ record Ec2Placement(String subnet, String vpc, String zone) {
         }
         boolean mayUseAnyZone = subnet.isEmpty() && settings.zones().isEmpty();
         List<String> preferredZones = mayUseAnyZone ? preferredZones(region, settings.instanceType()) : List.of();
+        List<Subnet> candidates = region.list(
+                "DescribeSubnets",
+                ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters))
+                        .subnets());
         // false sorts before true, so each boolean key below is false for the preferred subnets.
-        return region
-                .call(
-                        "DescribeSubnets",
-                        ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters)).subnets().stream()
-                                .toList())
-                .stream()
+        return candidates.stream()
                 .min(Comparator.comparing((Subnet candidate) -> !preferredZones.contains(candidate.availabilityZone()))
                         .thenComparing(Subnet::availabilityZone)
                         .thenComparing(candidate -> !candidate.defaultForAz())
@@ -69,11 +68,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
     static Optional<Ec2Placement> standIn(Ec2Region region, String instanceType)
             throws RemoteException, InterruptedException {
         List<String> zones = preferredZones(region, instanceType);
-        return region
-                .call(
-                        "DescribeSubnets",
-                        ec2 -> ec2.describeSubnetsPaginator().subnets().stream().toList())
-                .stream()
+        return region.allSubnets().stream()
                 .filter(subnet -> zones.contains(subnet.availabilityZone()))
                 .min(Comparator.comparing(Subnet::subnetId))
                 .map(subnet -> new Ec2Placement(subnet.subnetId(), subnet.vpcId(), subnet.availabilityZone()));
@@ -85,14 +80,8 @@ record Ec2Placement(String subnet, String vpc, String zone) {
      */
     private static List<String> preferredZones(Ec2Region region, String instanceType)
             throws RemoteException, InterruptedException {
-        try {
-            return zonesOffering(region, instanceType);
-        } catch (Ec2ApiException e) {
-            if (!e.isForbidden()) {
-                throw e;
-            }
-            return List.of();
-        }
+        return Ec2ApiException.tolerate(Ec2ApiException::isForbidden, () -> zonesOffering(region, instanceType))
+                .orElse(List.of());
     }
 
     /** Returns the sorted names of the zones that offer an instance type. */

@@ -1,18 +1,24 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.pagination.sync.SdkIterable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
+import software.amazon.awssdk.services.ec2.model.Subnet;
 
 /**
  * Sends requests to EC2 in one region and translates their errors. Throttled and lost requests are retried, so a
@@ -47,27 +53,13 @@ record Ec2Region(
      */
     <T> T call(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         Backoff backoff = THROTTLED.start(InstantSource.system(), this::awaitRateLimit);
-        while (true) {
-            try {
-                return send(action, request);
-            } catch (Ec2ApiException e) {
-                if (!e.isThrottled() || !backoff.awaitNext()) {
-                    throw e;
-                }
-            }
-        }
+        return retry(backoff, Ec2ApiException::isThrottled, () -> send(action, request));
     }
 
     /** Sends a request that has {@code DryRun} set, and throws {@link Ec2ApiException} if EC2 would refuse it. */
     void dryRun(String action, Function<Ec2Client, ?> request) throws RemoteException, InterruptedException {
-        try {
-            call(action, request);
-        } catch (Ec2ApiException e) {
-            // EC2 reports a successful dry run as an error with this code.
-            if (!e.code().equals("DryRunOperation")) {
-                throw e;
-            }
-        }
+        // EC2 reports a successful dry run as an error with this code.
+        Ec2ApiException.tolerate(error -> error.code().equals("DryRunOperation"), () -> call(action, request));
     }
 
     /**
@@ -103,16 +95,45 @@ record Ec2Region(
      */
     <T> T callRetryingNotFound(String action, Function<Ec2Client, T> request)
             throws RemoteException, InterruptedException {
-        Backoff backoff = consistencyPolicy.start();
+        return callRetrying(error -> error.isNotFound() || error.isProfileMissing(), action, request);
+    }
+
+    /** Sends a request, and repeats it while EC2 refuses it because it does not see an earlier change yet. */
+    <T> T callRetrying(Predicate<Ec2ApiException> isLagging, String action, Function<Ec2Client, T> request)
+            throws RemoteException, InterruptedException {
+        return retry(consistencyPolicy.start(), isLagging, () -> call(action, request));
+    }
+
+    private static <T> T retry(Backoff backoff, Predicate<Ec2ApiException> isTemporary, ApiCall<T> call)
+            throws RemoteException, InterruptedException {
         while (true) {
             try {
-                return call(action, request);
+                return call.call();
             } catch (Ec2ApiException e) {
-                if (!(e.isNotFound() || e.isProfileMissing()) || !backoff.awaitNext()) {
+                if (!isTemporary.test(e) || !backoff.awaitNext()) {
                     throw e;
                 }
             }
         }
+    }
+
+    /** Reads all pages of a listing. */
+    <T> List<T> list(String action, Function<Ec2Client, SdkIterable<T>> paginator)
+            throws RemoteException, InterruptedException {
+        return call(action, ec2 -> paginator.apply(ec2).stream().toList());
+    }
+
+    List<Subnet> allSubnets() throws RemoteException, InterruptedException {
+        return list("DescribeSubnets", ec2 -> ec2.describeSubnetsPaginator().subnets());
+    }
+
+    /** Returns the instance types whose name matches a pattern, in which {@code *} is a wildcard. */
+    List<InstanceTypeInfo> instanceTypes(String pattern) throws RemoteException, InterruptedException {
+        Filter named = filter("instance-type", pattern);
+        return list(
+                "DescribeInstanceTypes",
+                ec2 -> ec2.describeInstanceTypesPaginator(request -> request.filters(named))
+                        .instanceTypes());
     }
 
     static Filter filter(String name, String value) {

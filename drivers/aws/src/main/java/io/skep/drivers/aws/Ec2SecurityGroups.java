@@ -106,22 +106,12 @@ record Ec2SecurityGroups(Ec2Region region) {
      * seconds.
      */
     void remove(SecurityGroup group) throws RemoteException, InterruptedException {
-        Backoff backoff = region.consistencyPolicy().start();
-        while (true) {
-            try {
-                region.call(
+        Ec2ApiException.tolerate(
+                Ec2ApiException::isNotFound,
+                () -> region.callRetrying(
+                        error -> error.code().equals(IN_USE_CODE),
                         "DeleteSecurityGroup",
-                        ec2 -> ec2.deleteSecurityGroup(request -> request.groupId(group.groupId())));
-                return;
-            } catch (Ec2ApiException e) {
-                if (e.isNotFound()) {
-                    return;
-                }
-                if (!e.code().equals(IN_USE_CODE) || !backoff.awaitNext()) {
-                    throw e;
-                }
-            }
-        }
+                        ec2 -> ec2.deleteSecurityGroup(request -> request.groupId(group.groupId()))));
     }
 
     /**
@@ -264,14 +254,10 @@ record Ec2SecurityGroups(Ec2Region region) {
     }
 
     private List<SecurityGroup> list(Filter... filters) throws RemoteException, InterruptedException {
-        return region.call(
+        return region.list(
                 "DescribeSecurityGroups",
-                ec2 ->
-                        ec2
-                                .describeSecurityGroupsPaginator(request -> request.filters(filters))
-                                .securityGroups()
-                                .stream()
-                                .toList());
+                ec2 -> ec2.describeSecurityGroupsPaginator(request -> request.filters(filters))
+                        .securityGroups());
     }
 
     private static Ec2Tags tagsOf(SecurityGroup group) {

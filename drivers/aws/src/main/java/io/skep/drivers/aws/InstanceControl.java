@@ -26,12 +26,16 @@ record InstanceControl(Ec2Region region, String hostName) {
         Instance instance = findLive(id)
                 .orElseThrow(() -> new UserError("Instance " + id + " does not exist in " + region.name()
                         + ". Check the region and the AWS account."));
-        if (desired != Power.ON) {
+        setPower(instance, desired);
+    }
+
+    void setPower(Instance instance, Power desired) throws RemoteException, InterruptedException {
+        if (desired == Power.ON) {
+            resume(instance);
+            awaitRunning(instance.instanceId());
+        } else {
             stop(instance, desired);
-            return;
         }
-        resume(instance);
-        awaitRunning(id);
     }
 
     /** Starts the instance if it is stopped or stopping. */
@@ -47,7 +51,7 @@ record InstanceControl(Ec2Region region, String hostName) {
         }
     }
 
-    void stop(Instance instance, Power desired) throws RemoteException, InterruptedException {
+    private void stop(Instance instance, Power desired) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         if (statusOf(instance) == Status.STARTING) {
             // EC2 refuses to stop a pending instance.
