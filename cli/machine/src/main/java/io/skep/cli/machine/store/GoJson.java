@@ -1,11 +1,17 @@
 package io.skep.cli.machine.store;
 
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -13,16 +19,16 @@ import tools.jackson.databind.json.JsonMapper;
  * escaped and each level is indented by four spaces. Values are maps, lists, strings, numbers, booleans and null.
  */
 public final class GoJson {
-    private static final String INDENT = "    ";
+    private static final ObjectWriter COMPACT = JsonMapper.shared().writer().with(new GoEscapes());
+    private static final DefaultIndenter INDENT = new DefaultIndenter("    ", "\n");
+    private static final Separators SEPARATORS = Separators.createDefaultInstance()
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+            .withObjectEmptySeparator("")
+            .withArrayEmptySeparator("");
+    private static final ObjectWriter PRETTY = COMPACT.with(
+            new DefaultPrettyPrinter(SEPARATORS).withObjectIndenter(INDENT).withArrayIndenter(INDENT));
 
-    private final StringBuilder out = new StringBuilder();
-    private final boolean sortKeys;
-    private final boolean pretty;
-
-    private GoJson(boolean sortKeys, boolean pretty) {
-        this.sortKeys = sortKeys;
-        this.pretty = pretty;
-    }
+    private GoJson() {}
 
     /**
      * Parses a JSON object and preserves the order of its keys. Throws Jackson's exception if the text is not a JSON
@@ -37,90 +43,37 @@ public final class GoJson {
 
     /** Writes the value on one line with sorted keys, as Go writes a map. */
     public static String compact(@Nullable Object value) {
-        return new GoJson(true, false).write(value);
+        return COMPACT.with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).writeValueAsString(value);
     }
 
     /** Writes the value indented, with sorted keys. */
     public static String prettySorted(@Nullable Object value) {
-        return new GoJson(true, true).write(value);
+        return PRETTY.with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).writeValueAsString(value);
     }
 
     /** Writes the value indented, with keys in their existing order. */
     public static String pretty(@Nullable Object value) {
-        return new GoJson(false, true).write(value);
+        return PRETTY.writeValueAsString(value);
     }
 
-    private String write(@Nullable Object value) {
-        writeValue(value, 0);
-        return out.toString();
-    }
+    /** Go writes these characters by their code, in lowercase hexadecimal. */
+    private static final class GoEscapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1L;
 
-    private void writeValue(@Nullable Object value, int depth) {
-        switch (value) {
-            case null -> out.append("null");
-            case Map<?, ?> map -> writeObject(map, depth);
-            case List<?> list -> writeArray(list, depth);
-            case String string -> writeString(string);
-            default -> out.append(value);
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            int[] codes = standardAsciiEscapesForJSON();
+            Arrays.setAll(codes, character -> isWrittenByCode(character) ? ESCAPE_CUSTOM : codes[character]);
+            return codes;
         }
-    }
 
-    private void writeObject(Map<?, ?> map, int depth) {
-        Map<String, @Nullable Object> fields = sortKeys ? new TreeMap<>() : new LinkedHashMap<>();
-        map.forEach((name, value) -> fields.put(String.valueOf(name), value));
-        out.append('{');
-        Iterator<Map.Entry<String, @Nullable Object>> entries =
-                fields.entrySet().iterator();
-        while (entries.hasNext()) {
-            Map.Entry<String, @Nullable Object> entry = entries.next();
-            newLine(depth + 1);
-            writeString(entry.getKey());
-            out.append(pretty ? ": " : ":");
-            writeValue(entry.getValue(), depth + 1);
-            out.append(entries.hasNext() ? "," : "");
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int character) {
+            return isWrittenByCode(character) ? new SerializedString("\\u%04x".formatted(character)) : null;
         }
-        newLineUnlessEmpty(fields.isEmpty(), depth).append('}');
-    }
 
-    private void writeArray(List<?> list, int depth) {
-        out.append('[');
-        for (int i = 0; i < list.size(); i++) {
-            newLine(depth + 1);
-            writeValue(list.get(i), depth + 1);
-            out.append(i < list.size() - 1 ? "," : "");
+        private static boolean isWrittenByCode(int character) {
+            return character < ' ' ? "\n\r\t".indexOf(character) < 0 : "<>&\u2028\u2029".indexOf(character) >= 0;
         }
-        newLineUnlessEmpty(list.isEmpty(), depth).append(']');
-    }
-
-    private StringBuilder newLineUnlessEmpty(boolean empty, int depth) {
-        if (!empty) {
-            newLine(depth);
-        }
-        return out;
-    }
-
-    private void newLine(int depth) {
-        if (pretty) {
-            out.append('\n').append(INDENT.repeat(depth));
-        }
-    }
-
-    private void writeString(String string) {
-        out.append('"');
-        for (int i = 0; i < string.length(); i++) {
-            char c = string.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    boolean needsEscape = c < ' ' || c == '<' || c == '>' || c == '&' || c == '\u2028' || c == '\u2029';
-                    out.append(needsEscape ? String.format("\\u%04x", (int) c) : String.valueOf(c));
-                }
-            }
-        }
-        out.append('"');
     }
 }

@@ -4,6 +4,10 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken.TokenType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Splits a template into tokens. Drops comments, and whitespace next to the trim markers {@code {{-} and {@code -}}}.
@@ -11,7 +15,18 @@ import java.util.List;
 final class GoTemplateLexer {
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
-    private static final String PUNCTUATION = "|(),";
+    private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
+
+    /** The tokens within an action. The first that matches counts. */
+    private static final List<Map.Entry<TokenType, Pattern>> SYNTAX = List.of(
+            Map.entry(TokenType.SPACE, Pattern.compile("\\p{javaWhitespace}")),
+            Map.entry(TokenType.STRING, Pattern.compile("(?s)\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`")),
+            Map.entry(TokenType.PUNCTUATION, Pattern.compile("[|(),=]|:=")),
+            Map.entry(TokenType.NUMBER, Pattern.compile("[-+]?\\p{Nd}[\\p{L}\\p{Nd}_.]*")),
+            Map.entry(TokenType.FIELD, Pattern.compile("\\.[\\p{L}\\p{Nd}_]+")),
+            Map.entry(TokenType.DOT, Pattern.compile("\\.")),
+            Map.entry(TokenType.VARIABLE, Pattern.compile("\\$[\\p{L}\\p{Nd}_]*")),
+            Map.entry(TokenType.IDENTIFIER, Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*")));
 
     private final String text;
     private final List<GoTemplateToken> tokens = new ArrayList<>();
@@ -87,74 +102,38 @@ final class GoTemplateLexer {
     }
 
     private GoTemplateToken readToken() {
-        int start = position;
-        char first = text.charAt(position++);
-        if (Character.isWhitespace(first)) {
-            return new GoTemplateToken(TokenType.SPACE, " ");
-        }
-        if (first == '"' || first == '`') {
-            return readString(first);
-        }
-        if (PUNCTUATION.indexOf(first) >= 0 || first == '=') {
-            return new GoTemplateToken(TokenType.PUNCTUATION, String.valueOf(first));
-        }
-        if (first == ':' && position < text.length() && text.charAt(position) == '=') {
-            position++;
-            return new GoTemplateToken(TokenType.PUNCTUATION, ":=");
-        }
-        boolean isNumber = Character.isDigit(first)
-                || ((first == '-' || first == '+')
-                        && position < text.length()
-                        && Character.isDigit(text.charAt(position)));
-        while (position < text.length() && isTokenPart(text.charAt(position), isNumber)) {
-            position++;
-        }
-        String lexeme = text.substring(start, position);
-        if (isNumber) {
-            return new GoTemplateToken(TokenType.NUMBER, lexeme);
-        }
-        return switch (first) {
-            case '.' ->
-                lexeme.length() == 1
-                        ? new GoTemplateToken(TokenType.DOT, lexeme)
-                        : new GoTemplateToken(TokenType.FIELD, lexeme.substring(1));
-            case '$' -> new GoTemplateToken(TokenType.VARIABLE, lexeme);
-            default -> {
-                if (!Character.isLetter(first) && first != '_') {
-                    throw MachineError.failed("template: :1: unexpected \"" + first + "\" in command");
-                }
-                yield new GoTemplateToken(TokenType.IDENTIFIER, lexeme);
+        for (Map.Entry<TokenType, Pattern> syntax : SYNTAX) {
+            Matcher token = syntax.getValue().matcher(text).region(position, text.length());
+            if (token.lookingAt()) {
+                position = token.end();
+                return new GoTemplateToken(syntax.getKey(), contentOf(syntax.getKey(), token.group()));
             }
+        }
+        char first = text.charAt(position);
+        throw MachineError.failed(
+                first == '"' || first == '`'
+                        ? "template: :1: unterminated quoted string"
+                        : "template: :1: unexpected \"" + first + "\" in command");
+    }
+
+    private static String contentOf(TokenType type, String source) {
+        return switch (type) {
+            case FIELD -> source.substring(1);
+            case STRING -> {
+                String content = source.substring(1, source.length() - 1);
+                yield source.startsWith("`") ? content : ESCAPE.matcher(content).replaceAll(GoTemplateLexer::unescape);
+            }
+            default -> source;
         };
     }
 
-    private static boolean isTokenPart(char next, boolean isNumber) {
-        return Character.isLetterOrDigit(next) || next == '_' || (isNumber && next == '.');
-    }
-
-    private GoTemplateToken readString(char quote) {
-        StringBuilder content = new StringBuilder();
-        while (true) {
-            if (position >= text.length()) {
-                throw MachineError.failed("template: :1: unterminated quoted string");
-            }
-            char next = text.charAt(position++);
-            if (next == quote) {
-                return new GoTemplateToken(TokenType.STRING, content.toString());
-            }
-            if (next == '\\' && quote == '"' && position < text.length()) {
-                char escaped = text.charAt(position++);
-                content.append(
-                        switch (escaped) {
-                            case 'n' -> '\n';
-                            case 't' -> '\t';
-                            case 'r' -> '\r';
-                            default -> escaped;
-                        });
-            } else {
-                content.append(next);
-            }
-        }
+    private static String unescape(MatchResult escape) {
+        return switch (escape.group(1)) {
+            case "n" -> "\n";
+            case "t" -> "\t";
+            case "r" -> "\r";
+            default -> Matcher.quoteReplacement(escape.group(1));
+        };
     }
 
     /**
