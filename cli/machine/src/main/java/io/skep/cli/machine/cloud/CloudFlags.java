@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The {@code create} flags of one cloud driver. They are defined by a table with these columns: the flag without the
+ * The {@code create} flags of one driver. They are defined by a table with these columns: the flag without the
  * driver's name, its {@link Kind}, its environment variable, its default, its field in {@code config.json}, the setting
  * that it becomes, and its help text. A flag without a field is not supported, and its help text says why.
  */
@@ -59,7 +59,7 @@ public final class CloudFlags {
     private final String driverName;
     private final List<Row> rows;
 
-    CloudFlags(String driverName, String table) {
+    public CloudFlags(String driverName, String table) {
         this.driverName = driverName;
         this.rows = table.lines().map(line -> parse(driverName, line)).toList();
     }
@@ -199,7 +199,7 @@ public final class CloudFlags {
     }
 
     /** Returns the error for a wrong or missing flag, with Docker Machine's prefix. */
-    static MachineError invalid(String problem) {
+    public static MachineError invalid(String problem) {
         return MachineError.failed("Error setting machine configuration from flags provided: " + problem);
     }
 }

@@ -2,12 +2,11 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.InstallUrlOption;
-import io.skep.cli.machine.host.StoreCertificates;
+import io.skep.cli.machine.host.MachineContext.TlsFile;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -71,19 +70,18 @@ final class HostOptions {
     }
 
     private static Map<String, @Nullable Object> authOptions(MachineInvocation invocation, String name) {
-        List<Path> certificateFiles = new StoreCertificates(invocation).files();
         Path directory = invocation.store().directory(name);
         Map<String, @Nullable Object> auth = new LinkedHashMap<>();
         auth.put("CertDir", invocation.store().certificateDirectory().toString());
-        auth.put("CaCertPath", certificateFiles.get(0).toString());
-        auth.put("CaPrivateKeyPath", certificateFiles.get(1).toString());
+        auth.put("CaCertPath", invocation.path(TlsFile.CA).toString());
+        auth.put("CaPrivateKeyPath", invocation.path(TlsFile.CA_KEY).toString());
         auth.put("CaCertRemotePath", "");
         auth.put("ServerCertPath", directory.resolve("server.pem").toString());
         auth.put("ServerKeyPath", directory.resolve("server-key.pem").toString());
-        auth.put("ClientKeyPath", certificateFiles.get(3).toString());
+        auth.put("ClientKeyPath", invocation.path(TlsFile.CLIENT_KEY).toString());
         auth.put("ServerCertRemotePath", "");
         auth.put("ServerKeyRemotePath", "");
-        auth.put("ClientCertPath", certificateFiles.get(2).toString());
+        auth.put("ClientCertPath", invocation.path(TlsFile.CLIENT).toString());
         auth.put("ServerCertSANs", invocation.arguments().list("tls-san"));
         auth.put("StorePath", directory.toString());
         return auth;

@@ -78,8 +78,7 @@ final class MachineChanges {
                 && !invocation.confirm("Regenerate TLS machine certs?  Warning: this is irreversible.")) {
             return;
         }
-        invocation.out().println("Regenerating TLS certificates");
-        invocation.out().flush();
+        invocation.announce("Regenerating TLS certificates");
         StoreCertificates certificates = new StoreCertificates(invocation);
         invocation.targetNames().forEach(invocation::modifiableMachine);
         if (invocation.arguments().bool("client-certs")) {
@@ -96,8 +95,7 @@ final class MachineChanges {
             MachineInvocation invocation, String doing, String done, Change<MachineLifecycle> change)
             throws InterruptedException {
         runOnTargets(invocation, machine -> {
-            invocation.out().println(doing + " \"" + machine.name() + "\"...");
-            invocation.out().flush();
+            invocation.announce(doing + " \"" + machine.name() + "\"...");
             change.apply(invocation.drivers().lifecycle(machine));
             invocation.out().println("Machine \"" + machine.name() + "\" was " + done + ".");
         });

@@ -73,7 +73,7 @@ public final class MachineCreateCommand {
         return invocation
                 .drivers()
                 .mappingFor(FLAGS.getFirst()
-                        .fromEnvironment(invocation.commandContext().environment())
+                        .fromEnvironment(invocation.environment())
                         .orElse(FLAGS.getFirst().defaultValue()));
     }
 
@@ -120,23 +120,20 @@ public final class MachineCreateCommand {
             throws InterruptedException {
         HostOptions.warnOfObsoleteValues(invocation);
         new StoreCertificates(invocation).ensureExist();
-        invocation.out().println("Running pre-create checks...");
-        invocation.out().flush();
+        invocation.announce("Running pre-create checks...");
         if (mapping.hasSsh()) {
             LegacySwarmOptions.check(machine);
         }
         MachineLifecycle lifecycle = new MachineLifecycle(invocation, mapping, machine);
         lifecycle.runPreCreateCheck();
         invocation.store().save(machine);
-        invocation.out().println("Creating machine...");
-        invocation.out().flush();
+        invocation.announce("Creating machine...");
         mapping.importFiles(machine);
         lifecycle.create();
     }
 
     private static void provision(MachineInvocation invocation, MachineConfig machine) throws InterruptedException {
-        invocation.out().println("Waiting for SSH to be available...");
-        invocation.out().flush();
+        invocation.announce("Waiting for SSH to be available...");
         new StoreCertificates(invocation).copyTo(machine);
         new MachineProvisioner(invocation, machine).apply();
         invocation.out().println("Checking connection to Docker...");

@@ -25,8 +25,7 @@ final class MachineEnvCommand {
 
     static void run(MachineInvocation invocation) {
         ParsedArguments arguments = invocation.arguments();
-        MachineShell shell = MachineShell.of(
-                arguments.text("shell"), invocation.commandContext().environment());
+        MachineShell shell = MachineShell.of(arguments.text("shell"), invocation.environment());
         PrintWriter out = invocation.out();
         if (arguments.bool("unset")) {
             if (!arguments.positional().isEmpty()) {
@@ -54,7 +53,7 @@ final class MachineEnvCommand {
         variables.put(MACHINE_NAME, machine.name());
         if (invocation.arguments().bool("no-proxy")) {
             String variable = noProxyVariable(invocation);
-            String current = invocation.commandContext().environment().getOrDefault(variable, "");
+            String current = invocation.environment().getOrDefault(variable, "");
             String address = invocation.drivers().reader(machine).address(machine);
             variables.put(
                     variable,
@@ -64,13 +63,7 @@ final class MachineEnvCommand {
     }
 
     private static String noProxyVariable(MachineInvocation invocation) {
-        return invocation
-                        .commandContext()
-                        .environment()
-                        .getOrDefault("no_proxy", "")
-                        .isEmpty()
-                ? "NO_PROXY"
-                : "no_proxy";
+        return invocation.environment().getOrDefault("no_proxy", "").isEmpty() ? "NO_PROXY" : "no_proxy";
     }
 
     /**

@@ -20,8 +20,7 @@ final class MachineRmCommand {
             throw MachineError.failed("Error: Expected to get one or more machine names as arguments");
         }
         boolean force = invocation.arguments().bool("force");
-        invocation.out().println("About to remove " + String.join(", ", names));
-        invocation.out().flush();
+        invocation.announce("About to remove " + String.join(", ", names));
         invocation.err().println("WARNING: This action will delete both local reference and remote instance.");
         if (!force && !invocation.arguments().bool("y") && !invocation.confirm("Are you sure?")) {
             return;

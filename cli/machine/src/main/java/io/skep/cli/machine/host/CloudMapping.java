@@ -12,9 +12,6 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,15 +34,14 @@ record CloudMapping(MachineContext context, MachineCloud cloud) implements Drive
     @Override
     public void configure(MachineConfig machine, ParsedArguments arguments) {
         cloud.flags().store(machine, arguments);
-        cloud.complete(machine, context.commandContext().environment());
+        cloud.complete(machine, context.environment());
         machine.assignLineage();
     }
 
     @Override
     public Driver driver(MachineConfig machine) {
-        Account account = new Account(
-                cloud.skepDriver(),
-                Map.copyOf(cloud.environment(machine, context.commandContext().environment())));
+        Account account =
+                new Account(cloud.skepDriver(), Map.copyOf(cloud.environment(machine, context.environment())));
         Driver driver = DriverClient.callOrFail("", () -> DRIVERS.computeIfAbsent(account, CloudMapping::load));
         return new CloudMachineDriver(context.store(), cloud, machine, driver);
     }
@@ -86,14 +82,7 @@ record CloudMapping(MachineContext context, MachineCloud cloud) implements Drive
         cloud.suppliedKey(machine).ifPresent(key -> {
             Path directory = context.store().directory(machine.name());
             for (String suffix : List.of("", ".pub")) {
-                try {
-                    context.store()
-                            .write(
-                                    directory.resolve(MachineCloud.KEY_FILE + suffix),
-                                    Files.readString(Path.of(key + suffix)));
-                } catch (IOException e) {
-                    throw new UncheckedIOException("unable to copy ssh key " + key + suffix, e);
-                }
+                context.store().importKey(Path.of(key + suffix), directory.resolve(MachineCloud.KEY_FILE + suffix));
             }
         });
     }

@@ -50,8 +50,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         boolean quiet = mapping.driver(machine).adopts();
         Site site = new Site(owner, directory, directory, mapping.settings(machine), line -> {
             if (!quiet) {
-                context.out().println("(" + machine.name() + ") " + line);
-                context.out().flush();
+                context.announce("(" + machine.name() + ") " + line);
             }
         });
         HostTag tag = new HostTag(owner, Address.of(Kinds.HOST, MachineTopology.HOST_NAME), machine.name());

@@ -1,15 +1,13 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.cloud.CloudFlags;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.generic.GenericDriver;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,38 +17,26 @@ import java.util.stream.Stream;
 
 /** Maps the {@code generic} driver, which adopts an existing host that is reachable over SSH. */
 record GenericMapping(MachineContext context) implements DriverMapping {
-    private static final int DEFAULT_SSH_PORT = 22;
     private static final Driver DRIVER = new GenericDriver();
+    private static final CloudFlags FLAGS = new CloudFlags("generic", """
+            engine-port | NUMBER | GENERIC_ENGINE_PORT | 2376 | EnginePort | | Docker engine port
+            ip-address  | TEXT   | GENERIC_IP_ADDRESS  |      | IPAddress  | | IP Address of machine
+            ssh-user    | TEXT   | GENERIC_SSH_USER    | root | SSHUser    | | SSH user
+            ssh-key     | TEXT   | GENERIC_SSH_KEY     |      | SSHKey     | | SSH private key path (if not provided, default SSH key will be used)
+            ssh-port    | NUMBER | GENERIC_SSH_PORT    | 22   | SSHPort    | | SSH port
+            """);
 
     @Override
     public List<MachineFlag> flags() {
-        return List.of(
-                MachineFlag.number("generic-engine-port", MachineAccess.DEFAULT_ENGINE_PORT, "Docker engine port")
-                        .withEnvVar("GENERIC_ENGINE_PORT"),
-                MachineFlag.text("generic-ip-address", "", "IP Address of machine")
-                        .withEnvVar("GENERIC_IP_ADDRESS"),
-                MachineFlag.text("generic-ssh-user", "root", "SSH user").withEnvVar("GENERIC_SSH_USER"),
-                MachineFlag.text(
-                                "generic-ssh-key",
-                                "",
-                                "SSH private key path (if not provided, default SSH key will be used)")
-                        .withEnvVar("GENERIC_SSH_KEY"),
-                MachineFlag.number("generic-ssh-port", DEFAULT_SSH_PORT, "SSH port")
-                        .withEnvVar("GENERIC_SSH_PORT"));
+        return FLAGS.all();
     }
 
     @Override
     public void configure(MachineConfig machine, ParsedArguments arguments) {
         if (arguments.text("generic-ip-address").isEmpty()) {
-            throw MachineError.failed(
-                    "Error setting machine configuration from flags provided: generic driver requires the"
-                            + " --generic-ip-address option");
+            throw CloudFlags.invalid("generic driver requires the --generic-ip-address option");
         }
-        machine.put(arguments.text("generic-ip-address"), DRIVER_BLOCK, "IPAddress");
-        machine.put(arguments.text("generic-ssh-user"), DRIVER_BLOCK, "SSHUser");
-        machine.put(arguments.number("generic-ssh-port"), DRIVER_BLOCK, "SSHPort");
-        machine.put(arguments.number("generic-engine-port"), DRIVER_BLOCK, "EnginePort");
-        machine.put(arguments.text("generic-ssh-key"), DRIVER_BLOCK, "SSHKey");
+        FLAGS.store(machine, arguments);
     }
 
     @Override
@@ -91,10 +77,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
 
     /** Returns the first identity file that ssh would try, or empty if an SSH agent is available. */
     private Optional<Path> defaultKey() {
-        if (!context.commandContext()
-                .environment()
-                .getOrDefault("SSH_AUTH_SOCK", "")
-                .isEmpty()) {
+        if (!context.environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
             return Optional.empty();
         }
         return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
@@ -108,18 +91,10 @@ record GenericMapping(MachineContext context) implements DriverMapping {
         // The docker client's TLS files go into the same directory and would overwrite a key of the same name.
         boolean isReservedName = List.of("ca.pem", "cert.pem", "key.pem").contains(name);
         Path target = context.store().directory(machine.name()).resolve(isReservedName ? "ssh-" + name : name);
-        copy(Path.of(key), target);
+        context.store().importKey(Path.of(key), target);
         if (Files.exists(Path.of(key + ".pub"))) {
-            copy(Path.of(key + ".pub"), Path.of(target + ".pub"));
+            context.store().importKey(Path.of(key + ".pub"), Path.of(target + ".pub"));
         }
         return target;
-    }
-
-    private void copy(Path from, Path to) {
-        try {
-            context.store().write(to, Files.readString(from));
-        } catch (IOException e) {
-            throw new UncheckedIOException("unable to copy ssh key " + from, e);
-        }
     }
 }

@@ -8,6 +8,7 @@ import io.skep.cli.machine.store.MachineStore;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,27 +55,35 @@ public interface MachineContext {
         return commandContext().err();
     }
 
-    /**
-     * Returns the path given by a global TLS flag. If the flag is not set, returns the path of {@code file} in the
-     * store's certificate directory.
-     */
-    default Path tlsFile(String flag, String file) {
-        String path = globals().text(flag);
+    /** Prints a line at once, because a slow operation may follow. */
+    default void announce(String line) {
+        out().println(line);
+        out().flush();
+    }
+
+    default Map<String, String> environment() {
+        return commandContext().environment();
+    }
+
+    /** Returns the path that the file's global flag gives, or else its place in the store's certificate directory. */
+    default Path path(TlsFile file) {
+        String path = globals().text(file.flag());
         return path.isEmpty()
-                ? store().certificateDirectory().resolve(file)
+                ? store().certificateDirectory().resolve(file.name())
                 : Path.of(path).toAbsolutePath();
     }
 
-    /** Like {@link #tlsFile(String, String)}, but prefers the path that the machine was created with. */
-    default Path tlsFile(MachineConfig machine, String flag, String file) {
-        String field = switch (flag) {
-            case "tls-ca-cert" -> "CaCertPath";
-            case "tls-ca-key" -> "CaPrivateKeyPath";
-            case "tls-client-cert" -> "ClientCertPath";
-            case "tls-client-key" -> "ClientKeyPath";
-            default -> throw new IllegalArgumentException("not a TLS flag: " + flag);
-        };
-        String storedPath = machine.text("HostOptions", "AuthOptions", field);
-        return storedPath.isEmpty() ? tlsFile(flag, file) : Path.of(storedPath).toAbsolutePath();
+    /** Like {@link #path(TlsFile)}, but prefers the path that the machine was created with. */
+    default Path path(TlsFile file, MachineConfig machine) {
+        String storedPath = machine.text("HostOptions", "AuthOptions", file.field());
+        return storedPath.isEmpty() ? path(file) : Path.of(storedPath).toAbsolutePath();
+    }
+
+    /** One of the TLS files that machines share, with its global flag and its field in {@code config.json}. */
+    record TlsFile(String name, String flag, String field) {
+        public static final TlsFile CA = new TlsFile("ca.pem", "tls-ca-cert", "CaCertPath");
+        public static final TlsFile CA_KEY = new TlsFile("ca-key.pem", "tls-ca-key", "CaPrivateKeyPath");
+        public static final TlsFile CLIENT = new TlsFile("cert.pem", "tls-client-cert", "ClientCertPath");
+        public static final TlsFile CLIENT_KEY = new TlsFile("key.pem", "tls-client-key", "ClientKeyPath");
     }
 }

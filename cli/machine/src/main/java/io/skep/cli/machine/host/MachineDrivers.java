@@ -2,6 +2,7 @@ package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.cloud.MachineCloud;
+import io.skep.cli.machine.host.MachineContext.TlsFile;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Selects the driver of a machine, and connects to the machine's engine. */
 public record MachineDrivers(MachineContext context) {
@@ -19,10 +21,7 @@ public record MachineDrivers(MachineContext context) {
      * but not over its other drivers.
      */
     public DriverMapping mappingFor(String name) {
-        return switch (name) {
-            case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
-            default -> dockerMachineMapping(name);
-        };
+        return name.equals(VirtualBoxMapping.NAME) ? new VirtualBoxMapping(context) : dockerMachineMapping(name);
     }
 
     private DriverMapping dockerMachineMapping(String name) {
@@ -34,7 +33,7 @@ public record MachineDrivers(MachineContext context) {
     }
 
     private DriverMapping pluginOrCloudMapping(String name) {
-        Plugins plugins = Plugins.onPath(context.commandContext().environment().getOrDefault("PATH", ""));
+        Plugins plugins = Plugins.onPath(context.environment().getOrDefault("PATH", ""));
         if (plugins.isInstalled(name)) {
             return new PluginMapping(name, context, plugins);
         }
@@ -84,17 +83,10 @@ public record MachineDrivers(MachineContext context) {
     public TlsEngineClient engineClient(MachineConfig machine, String url) {
         String authority = URI.create(url).getAuthority();
         Optional<Path> directory = reader(machine).certificateDirectory(machine);
-        return directory.isPresent()
-                ? new TlsEngineClient(
-                        authority,
-                        directory.get().resolve("ca.pem"),
-                        directory.get().resolve("cert.pem"),
-                        directory.get().resolve("key.pem"))
-                : new TlsEngineClient(
-                        authority,
-                        context.tlsFile(machine, "tls-ca-cert", "ca.pem"),
-                        context.tlsFile(machine, "tls-client-cert", "cert.pem"),
-                        context.tlsFile(machine, "tls-client-key", "key.pem"));
+        Function<TlsFile, Path> path =
+                file -> directory.map(own -> own.resolve(file.name())).orElseGet(() -> context.path(file, machine));
+        return new TlsEngineClient(
+                authority, path.apply(TlsFile.CA), path.apply(TlsFile.CLIENT), path.apply(TlsFile.CLIENT_KEY));
     }
 
     /** Returns the version of the machine's engine. Fails if the engine does not respond. */

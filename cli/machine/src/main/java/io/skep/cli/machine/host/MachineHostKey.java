@@ -74,8 +74,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         if (!(ssh.trust() instanceof HostTrust.PublicKey(String firstKey)) || !isTrusted(firstKey)) {
             return;
         }
-        context.out().println("Replacing the SSH host key...");
-        context.out().flush();
+        context.announce("Replacing the SSH host key...");
         DriverClient.callOrFail("", () -> {
             try (HostConnections connections = openConnections()) {
                 HostKeyReplacement replacement =

@@ -3,6 +3,7 @@ package io.skep.cli.machine.host;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.host.MachineContext.TlsFile;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.ResourceState;
@@ -145,11 +146,10 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     private void runInstallScript(InstallUrl script) throws InterruptedException {
         String operationId =
                 "install-url-" + context.commandContext().clock().now().toEpochMilli();
-        CommandResult result = withConnection(connection ->
-                connection.runDetached(operationId, script.install(HostFacts.of(connection)), line -> {
-                    context.out().println("(" + machine.name() + ") " + line);
-                    context.out().flush();
-                }));
+        CommandResult result = withConnection(connection -> connection.runDetached(
+                operationId,
+                script.install(HostFacts.of(connection)),
+                line -> context.announce("(" + machine.name() + ") " + line)));
         if (!result.isSuccess()) {
             throw resumableError("the --engine-install-url script exited with code " + result.exitCode());
         }
@@ -161,9 +161,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         MachineTopology topology = new MachineTopology(
                 machine,
                 access,
-                List.of(
-                        context.tlsFile(machine, "tls-ca-cert", "ca.pem"),
-                        context.tlsFile(machine, "tls-ca-key", "ca-key.pem")),
+                List.of(context.path(TlsFile.CA, machine), context.path(TlsFile.CA_KEY, machine)),
                 context.store().directory(machine.name()),
                 renewalToken,
                 engine);

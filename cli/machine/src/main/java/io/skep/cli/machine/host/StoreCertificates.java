@@ -1,6 +1,7 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.host.MachineContext.TlsFile;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.LocalMutex;
 import io.skep.plans.remote.RemoteException;
@@ -49,8 +50,8 @@ public record StoreCertificates(MachineContext context) {
     }
 
     private void createMissing() {
-        Path certificate = caCertificate();
-        Path key = caKey();
+        Path certificate = context.path(TlsFile.CA);
+        Path key = context.path(TlsFile.CA_KEY);
         if (!Files.exists(certificate)) {
             if (Files.exists(key)) {
                 throw MachineError.failed("The certificate authority key already exists at " + key
@@ -59,7 +60,7 @@ public record StoreCertificates(MachineContext context) {
             }
             createCa();
         }
-        if (!Files.exists(clientCertificate()) || !Files.exists(clientKey())) {
+        if (!Files.exists(context.path(TlsFile.CLIENT)) || !Files.exists(context.path(TlsFile.CLIENT_KEY))) {
             createClientCertificate();
         }
         requireUnexpiredCa();
@@ -71,10 +72,10 @@ public record StoreCertificates(MachineContext context) {
      */
     public void renewExpired() throws InterruptedException {
         withLock(() -> {
-            if (describeIfExpired(caCertificate()).isPresent()) {
+            if (describeIfExpired(context.path(TlsFile.CA)).isPresent()) {
                 createCa();
                 createClientCertificate();
-            } else if (describeIfExpired(clientCertificate()).isPresent()) {
+            } else if (describeIfExpired(context.path(TlsFile.CLIENT)).isPresent()) {
                 createClientCertificate();
             }
             createMissing();
@@ -86,20 +87,16 @@ public record StoreCertificates(MachineContext context) {
      */
     public void copyTo(MachineConfig machine) {
         Path directory = context.store().directory(machine.name());
-        context.store().write(directory.resolve("ca.pem"), readFile(context.tlsFile(machine, "tls-ca-cert", "ca.pem")));
-        context.store()
-                .write(
-                        directory.resolve("cert.pem"),
-                        readFile(context.tlsFile(machine, "tls-client-cert", "cert.pem")));
-        context.store()
-                .write(directory.resolve("key.pem"), readFile(context.tlsFile(machine, "tls-client-key", "key.pem")));
+        for (TlsFile file : List.of(TlsFile.CA, TlsFile.CLIENT, TlsFile.CLIENT_KEY)) {
+            context.store().write(directory.resolve(file.name()), readFile(context.path(file, machine)));
+        }
     }
 
     private void requireUnexpiredCa() {
-        describeIfExpired(caCertificate()).ifPresent(expiredPhrase -> {
-            throw MachineError.failed(
-                    "The certificate authority " + caCertificate() + " " + expiredPhrase + ". To replace it, run `"
-                            + context.program() + " regenerate-certs --client-certs` with the names of all machines.");
+        describeIfExpired(context.path(TlsFile.CA)).ifPresent(expiredPhrase -> {
+            throw MachineError.failed("The certificate authority " + context.path(TlsFile.CA) + " " + expiredPhrase
+                    + ". To replace it, run `" + context.program()
+                    + " regenerate-certs --client-certs` with the names of all machines.");
         });
     }
 
@@ -118,55 +115,32 @@ public record StoreCertificates(MachineContext context) {
     }
 
     private void createCa() {
-        context.out().println("Creating CA: " + caCertificate());
+        context.out().println("Creating CA: " + context.path(TlsFile.CA));
         StandaloneAuthority ca = StandaloneAuthority.create(
                 user(), VALIDITY, context.commandContext().clock().now());
-        context.store().write(caKey(), ca.key());
-        context.store().write(caCertificate(), ca.certificate());
+        context.store().write(context.path(TlsFile.CA_KEY), ca.key());
+        context.store().write(context.path(TlsFile.CA), ca.certificate());
     }
 
     private void createClientCertificate() {
-        context.out().println("Creating client certificate: " + clientCertificate());
+        context.out().println("Creating client certificate: " + context.path(TlsFile.CLIENT));
         try {
             StandaloneAuthority.CertificateAndKey client = loadCa().issueClient(
                             user(), VALIDITY, context.commandContext().clock().now());
-            context.store().write(clientKey(), client.key());
-            context.store().write(clientCertificate(), client.certificate());
+            context.store().write(context.path(TlsFile.CLIENT_KEY), client.key());
+            context.store().write(context.path(TlsFile.CLIENT), client.certificate());
         } catch (IOException e) {
-            throw MachineError.failed("cannot sign the client certificate with " + caCertificate() + " and " + caKey()
-                    + ": " + e.getMessage());
+            throw MachineError.failed("cannot sign the client certificate with " + context.path(TlsFile.CA) + " and "
+                    + context.path(TlsFile.CA_KEY) + ": " + e.getMessage());
         }
     }
 
     private StandaloneAuthority loadCa() {
-        return new StandaloneAuthority(readFile(caCertificate()), readFile(caKey()));
+        return new StandaloneAuthority(readFile(context.path(TlsFile.CA)), readFile(context.path(TlsFile.CA_KEY)));
     }
 
     private String user() {
-        return context.commandContext().environment().getOrDefault("USER", "docker-machine");
-    }
-
-    Path caCertificate() {
-        return context.tlsFile("tls-ca-cert", "ca.pem");
-    }
-
-    Path caKey() {
-        return context.tlsFile("tls-ca-key", "ca-key.pem");
-    }
-
-    private Path clientCertificate() {
-        return context.tlsFile("tls-client-cert", "cert.pem");
-    }
-
-    private Path clientKey() {
-        return context.tlsFile("tls-client-key", "key.pem");
-    }
-
-    /**
-     * Returns the paths for a machine's config, in this order: CA certificate, CA key, client certificate, client key.
-     */
-    public List<Path> files() {
-        return List.of(caCertificate(), caKey(), clientCertificate(), clientKey());
+        return context.environment().getOrDefault("USER", "docker-machine");
     }
 
     private static String readFile(Path file) {

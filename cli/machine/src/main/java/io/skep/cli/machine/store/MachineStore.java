@@ -86,6 +86,15 @@ public record MachineStore(Path root) {
         AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Copies a user's SSH key into the store. */
+    public void importKey(Path from, Path to) {
+        try {
+            write(to, Files.readString(from));
+        } catch (IOException e) {
+            throw new UncheckedIOException("unable to copy ssh key " + from, e);
+        }
+    }
+
     /** Creates the file's parent directory, accessible only to its owner. */
     private void createParentDirectory(Path file) {
         Path directory = Objects.requireNonNull(file.getParent(), "the file must have a parent directory");
