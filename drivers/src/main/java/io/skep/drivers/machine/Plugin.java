@@ -65,7 +65,7 @@ public interface Plugin extends AutoCloseable {
 
     void remove() throws RemoteException;
 
-    PluginMachineState state() throws RemoteException;
+    MachineState state() throws RemoteException;
 
     /** Returns the SSH connection details of the running machine. */
     SshAccess sshAccess() throws RemoteException;
@@ -86,25 +86,32 @@ public interface Plugin extends AutoCloseable {
     @Override
     void close();
 
-    /** The states of a machine, with their numbers in the plugin protocol. */
-    enum PluginMachineState {
-        UNKNOWN(0),
-        RUNNING(1),
-        PAUSED(2),
-        SAVED(3),
-        STOPPED(4),
-        STOPPING(5),
-        STARTING(6),
-        ERROR(7),
-        TIMEOUT(8);
+    /** The states of a machine, with their numbers in the plugin protocol and the names that Docker Machine prints. */
+    enum MachineState {
+        UNKNOWN(0, ""),
+        RUNNING(1, "Running"),
+        PAUSED(2, "Paused"),
+        SAVED(3, "Saved"),
+        STOPPED(4, "Stopped"),
+        STOPPING(5, "Stopping"),
+        STARTING(6, "Starting"),
+        ERROR(7, "Error"),
+        TIMEOUT(8, "Timeout");
 
         private final int number;
+        private final String displayName;
 
-        PluginMachineState(int number) {
+        MachineState(int number, String displayName) {
             this.number = number;
+            this.displayName = displayName;
         }
 
-        static PluginMachineState of(int number) {
+        @Override
+        public String toString() {
+            return displayName;
+        }
+
+        static MachineState of(int number) {
             return Stream.of(values())
                     .filter(state -> state.number == number)
                     .findFirst()

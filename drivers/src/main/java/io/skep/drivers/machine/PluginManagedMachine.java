@@ -2,7 +2,7 @@ package io.skep.drivers.machine;
 
 import io.skep.drivers.Found;
 import io.skep.drivers.Site;
-import io.skep.drivers.machine.Plugin.PluginMachineState;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.drivers.machine.Plugin.SshAccess;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.remote.Endpoint;
@@ -45,7 +45,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private Found observe(Plugin plugin) throws RemoteException {
-        if (plugin.state() != PluginMachineState.RUNNING
+        if (plugin.state() != MachineState.RUNNING
                 || directory.metadataValue(MachineMetadata.HOST_KEY).isEmpty()) {
             return toFound(Optional.empty());
         }
@@ -96,31 +96,31 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private void ensureRunning(Plugin plugin) throws RemoteException, InterruptedException {
-        PluginMachineState state = plugin.state();
-        if (state != PluginMachineState.RUNNING && state != PluginMachineState.STARTING) {
+        MachineState state = plugin.state();
+        if (state != MachineState.RUNNING && state != MachineState.STARTING) {
             plugin.start();
         }
-        awaitState(plugin, PluginMachineState.RUNNING, "did not start");
+        awaitState(plugin, MachineState.RUNNING, "did not start");
     }
 
     /** Shuts the machine down if necessary and waits until it has stopped. */
     void stop() throws RemoteException, InterruptedException {
         try (Plugin plugin = startPlugin()) {
-            PluginMachineState state = plugin.state();
-            if (state != PluginMachineState.STOPPED && state != PluginMachineState.STOPPING) {
+            MachineState state = plugin.state();
+            if (state != MachineState.STOPPED && state != MachineState.STOPPING) {
                 plugin.stop();
             }
-            awaitState(plugin, PluginMachineState.STOPPED, "did not stop");
+            awaitState(plugin, MachineState.STOPPED, "did not stop");
         }
     }
 
-    private void awaitState(Plugin plugin, PluginMachineState desired, String timeoutMessage)
+    private void awaitState(Plugin plugin, MachineState desired, String timeoutMessage)
             throws RemoteException, InterruptedException {
         if (!RetryPolicy.ofTimeout(TimeLimits.scale(POWER_TIMEOUT), Duration.ofSeconds(1))
                 .await(() -> plugin.state() == desired)) {
             throw new RemoteException(
                     "The machine " + directory.name() + " " + timeoutMessage + " " + TimeLimits.within(POWER_TIMEOUT)
-                            + ". Its plugin reports the state " + plugin.state(),
+                            + ". Its plugin reports the state " + plugin.state().name(),
                     false);
         }
     }

@@ -148,8 +148,8 @@ final class RunningPlugin implements Plugin {
     }
 
     @Override
-    public PluginMachineState state() throws RemoteException {
-        return PluginMachineState.of(((Numeric) invoke("GetState")).number().intValue());
+    public MachineState state() throws RemoteException {
+        return MachineState.of(((Numeric) invoke("GetState")).number().intValue());
     }
 
     @Override

@@ -116,7 +116,7 @@ record CrashingPlugins(Plugins delegate, AtomicInteger remaining) implements Plu
         }
 
         @Override
-        public PluginMachineState state() throws RemoteException {
+        public MachineState state() throws RemoteException {
             return plugin.state();
         }
 

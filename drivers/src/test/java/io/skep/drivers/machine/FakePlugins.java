@@ -1,5 +1,6 @@
 package io.skep.drivers.machine;
 
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.RemoteException;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
 final class FakePlugins implements Plugins {
 
     /** The state of each machine, by ID. */
-    final Map<String, Plugin.PluginMachineState> machines = new TreeMap<>();
+    final Map<String, MachineState> machines = new TreeMap<>();
 
     /** The calls that the plugins received, in order. */
     final List<String> calls = new ArrayList<>();
@@ -102,7 +103,7 @@ final class FakePlugins implements Plugins {
         @Override
         public void create(Consumer<String> configListener) throws RemoteException {
             String id = "m" + ++lastId;
-            machines.put(id, PluginMachineState.RUNNING);
+            machines.put(id, MachineState.RUNNING);
             config = config.with("ID", Values.text(id));
             recordCall("create");
             configListener.accept(config());
@@ -115,19 +116,19 @@ final class FakePlugins implements Plugins {
         @Override
         public void start() throws RemoteException {
             recordCall("start");
-            machines.replace(id(), PluginMachineState.RUNNING);
+            machines.replace(id(), MachineState.RUNNING);
         }
 
         @Override
         public void stop() throws RemoteException {
             recordCall("stop");
-            machines.replace(id(), PluginMachineState.STOPPED);
+            machines.replace(id(), MachineState.STOPPED);
         }
 
         @Override
         public void kill() throws RemoteException {
             recordCall("kill");
-            machines.replace(id(), PluginMachineState.STOPPED);
+            machines.replace(id(), MachineState.STOPPED);
         }
 
         @Override
@@ -137,7 +138,7 @@ final class FakePlugins implements Plugins {
 
         @Override
         public String url() throws RemoteException {
-            return state() == PluginMachineState.RUNNING ? "tcp://127.0.0.1:2376" : "";
+            return state() == MachineState.RUNNING ? "tcp://127.0.0.1:2376" : "";
         }
 
         @Override
@@ -152,8 +153,8 @@ final class FakePlugins implements Plugins {
         }
 
         @Override
-        public PluginMachineState state() throws RemoteException {
-            PluginMachineState power = machines.get(id());
+        public MachineState state() throws RemoteException {
+            MachineState power = machines.get(id());
             if (power == null) {
                 throw new RemoteException("The plugin folder failed: there is no such machine", false);
             }

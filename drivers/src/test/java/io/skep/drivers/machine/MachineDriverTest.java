@@ -8,6 +8,7 @@ import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
@@ -145,7 +146,7 @@ class MachineDriverTest extends PoweredContract {
     @Test
     void create_starts_a_stopped_machine() throws Exception {
         Found host = create(Map.of());
-        plugins.machines.replaceAll((id, power) -> Plugin.PluginMachineState.STOPPED);
+        plugins.machines.replaceAll((id, power) -> MachineState.STOPPED);
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
                 .map(Found::ready)
                 .contains(false);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
@@ -161,11 +162,11 @@ class RealPluginTest extends PoweredContract {
         try (Plugin plugin = programs.start("folder", line -> {})) {
             plugin.loadConfig(MachineDirectory.read(machineDirectory(tag)).metadataValue(MachineMetadata.CONFIG));
             plugin.stop();
-            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.STOPPED);
+            assertThat(plugin.state()).isEqualTo(MachineState.STOPPED);
             plugin.restart();
-            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.RUNNING);
+            assertThat(plugin.state()).isEqualTo(MachineState.RUNNING);
             plugin.kill();
-            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.STOPPED);
+            assertThat(plugin.state()).isEqualTo(MachineState.STOPPED);
             assertThat(List.of(plugin.url(), plugin.address())).containsExactly("tcp://127.0.0.1:2376", "127.0.0.1");
         }
     }

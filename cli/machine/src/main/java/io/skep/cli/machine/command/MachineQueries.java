@@ -2,12 +2,12 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.MachineReader;
-import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.invocation.MachineHelp;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.machine.template.GoTemplate;
+import io.skep.drivers.machine.Plugin.MachineState;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.MachineReader;
-import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.machine.Plugin.MachineState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

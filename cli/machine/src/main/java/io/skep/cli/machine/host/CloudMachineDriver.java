@@ -14,6 +14,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;

@@ -8,6 +8,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;

@@ -1,6 +1,7 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.pace.SshPort;
 import java.nio.file.Path;
 import java.util.Optional;

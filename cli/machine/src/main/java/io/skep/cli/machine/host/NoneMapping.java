@@ -8,6 +8,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;

@@ -2,6 +2,7 @@ package io.skep.cli.machine.host;
 
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.remote.RemoteException;
 
 /**

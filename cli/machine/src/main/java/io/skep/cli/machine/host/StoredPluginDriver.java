@@ -11,6 +11,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.machine.Plugin;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.drivers.machine.Plugin.SshAccess;
 import io.skep.drivers.machine.Plugins;
 import io.skep.plans.hcl.codec.JsonEncoder;
@@ -86,7 +87,7 @@ record StoredPluginDriver(
 
     private Found describeHost(Plugin plugin) throws RemoteException {
         Optional<Endpoint> endpoint = Optional.empty();
-        if (plugin.state() == Plugin.PluginMachineState.RUNNING) {
+        if (plugin.state() == MachineState.RUNNING) {
             SshAccess login = plugin.sshAccess();
             Optional<Path> key =
                     Optional.of(login.key()).filter(path -> !path.isEmpty()).map(Path::of);
@@ -139,7 +140,7 @@ record StoredPluginDriver(
         machine.replaceBlock(PENDING_BLOCK, null);
         savePluginState(plugin.config());
         context.out().println("Waiting for machine to be running, this may take a few minutes...");
-        awaitPowerState(plugin, Plugin.PluginMachineState.RUNNING);
+        awaitPowerState(plugin, MachineState.RUNNING);
         return describeHost(plugin);
     }
 
@@ -183,28 +184,26 @@ record StoredPluginDriver(
                 case KILLED -> plugin.kill();
                 case SAVED -> throw new IllegalArgumentException("a plugin cannot suspend a host");
             }
-            awaitPowerState(
-                    plugin,
-                    desired == Power.ON ? Plugin.PluginMachineState.RUNNING : Plugin.PluginMachineState.STOPPED);
+            awaitPowerState(plugin, desired == Power.ON ? MachineState.RUNNING : MachineState.STOPPED);
         }
     }
 
     @Override
     public void restart(Site site, HostTag tag) throws RemoteException, InterruptedException {
         try (Plugin plugin = launchWithStoredState()) {
-            if (plugin.state() == Plugin.PluginMachineState.STOPPED) {
+            if (plugin.state() == MachineState.STOPPED) {
                 plugin.start();
             } else {
                 plugin.restart();
             }
-            awaitPowerState(plugin, Plugin.PluginMachineState.RUNNING);
+            awaitPowerState(plugin, MachineState.RUNNING);
         }
     }
 
     @Override
     public MachineState state(Site site, HostTag tag) throws RemoteException, InterruptedException {
         try (Plugin plugin = launchWithStoredState()) {
-            return MachineState.of(plugin.state());
+            return plugin.state();
         }
     }
 
@@ -219,7 +218,7 @@ record StoredPluginDriver(
     public String engineUrl(Site site, HostTag tag) throws RemoteException, InterruptedException {
         try (Plugin plugin = launchWithStoredState()) {
             // Check the state first, because each plugin words this error differently.
-            String url = plugin.state() == Plugin.PluginMachineState.RUNNING ? plugin.url() : "";
+            String url = plugin.state() == MachineState.RUNNING ? plugin.url() : "";
             if (url.isEmpty()) {
                 throw new RemoteException(DriverClient.NOT_RUNNING_MESSAGE, false);
             }
@@ -259,14 +258,13 @@ record StoredPluginDriver(
     }
 
     /** Waits for a power state, then saves the plugin's state. */
-    private void awaitPowerState(Plugin plugin, Plugin.PluginMachineState desired)
-            throws RemoteException, InterruptedException {
+    private void awaitPowerState(Plugin plugin, MachineState desired) throws RemoteException, InterruptedException {
         if (!RetryPolicy.ofTimeout(TimeLimits.scale(POWER_TIMEOUT), POLL_INTERVAL)
                 .await(() -> plugin.state() == desired)) {
             throw new RemoteException(
-                    "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " "
+                    "Machine \"" + machine.name() + "\" is not " + desired + " "
                             + TimeLimits.within(POWER_TIMEOUT) + ". Its plugin reports: "
-                            + MachineState.of(plugin.state()),
+                            + plugin.state(),
                     false);
         }
         savePluginState(plugin.config());

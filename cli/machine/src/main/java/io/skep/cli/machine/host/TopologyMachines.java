@@ -7,6 +7,7 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
