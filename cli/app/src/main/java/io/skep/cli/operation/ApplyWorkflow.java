@@ -234,7 +234,7 @@ public final class ApplyWorkflow {
         if (result.isComplete()) {
             reportFindings(result);
             return Optional.empty();
-        } else if (exitCodeOf(result) == ExitCode.REFUSED) {
+        } else if (ExitCode.of(result) == ExitCode.REFUSED) {
             // The step has undone its work, and would only be refused again.
             reportFindings(result);
             result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
@@ -250,16 +250,7 @@ public final class ApplyWorkflow {
         reportFindings(result);
         reportOmissions(plan);
         adviseResuming(session, result, resume);
-        return exitCodeOf(result);
-    }
-
-    private static ExitCode exitCodeOf(ApplyResult incomplete) {
-        return incomplete.interrupted()
-                ? ExitCode.INTERRUPTED
-                : incomplete
-                        .commonConvergenceOutcome()
-                        .map(ExitCode::forFailureKind)
-                        .orElse(ExitCode.PARTIAL);
+        return ExitCode.of(result);
     }
 
     private String elapsedSince(Instant start) {

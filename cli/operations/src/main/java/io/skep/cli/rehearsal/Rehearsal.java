@@ -251,7 +251,7 @@ public final class Rehearsal {
             monitor.finish();
             return new RehearsalReport(
                     simulated,
-                    exitCode(result),
+                    ExitCode.of(result),
                     steps(plan, result),
                     monitor.services(),
                     monitor.quorum(),
@@ -270,17 +270,6 @@ public final class Rehearsal {
             throw new PreflightFailure(
                     "On the copy, this change was refused for the reasons above. The real cluster was not changed.");
         }
-    }
-
-    private static ExitCode exitCode(ApplyResult result) {
-        if (result.isComplete()) {
-            return ExitCode.SUCCESS;
-        }
-        return result.interrupted()
-                ? ExitCode.INTERRUPTED
-                : result.commonConvergenceOutcome()
-                        .map(ExitCode::forFailureKind)
-                        .orElse(ExitCode.PARTIAL);
     }
 
     private List<RehearsalReport.StepResult> steps(Plan plan, ApplyResult result) {

@@ -1,5 +1,7 @@
 package io.skep.cli.terminal;
 
+import io.skep.plans.core.apply.ApplyResult;
+
 /** The exit codes of skep. Scripts rely on the numbers, so they never change. */
 public enum ExitCode {
     /** The command succeeded. */
@@ -55,5 +57,17 @@ public enum ExitCode {
     /** Returns the process exit status. */
     public int number() {
         return number;
+    }
+
+    /** Returns the exit code of a run that has executed steps. */
+    public static ExitCode of(ApplyResult result) {
+        if (result.isComplete()) {
+            return SUCCESS;
+        }
+        return result.interrupted()
+                ? INTERRUPTED
+                : result.commonConvergenceOutcome()
+                        .map(ExitCode::forFailureKind)
+                        .orElse(PARTIAL);
     }
 }

@@ -2,8 +2,20 @@ package io.skep.cli.testrunner;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
+import io.skep.plans.core.apply.ApplyOperation;
+import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanOperation;
+import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.failure.StalePlanException;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
@@ -13,6 +25,7 @@ import io.skep.plans.testing.TestStatus;
 import io.skep.plans.testing.TestTotals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -103,12 +116,55 @@ public final class TestFileRunner {
 
     private void tearDown() throws InterruptedException {
         reporter.accept(new TestEvent.TeardownStarted(file));
-        Teardown teardown = new Teardown(sandbox);
-        List<Diagnostic> problems = lastTopology.isPresent() ? teardown.destroy(lastTopology.get()) : List.of();
-        List<Address> remaining = teardown.remainingResources();
+        List<Diagnostic> problems = lastTopology.isPresent() ? destroy(lastTopology.get()) : List.of();
+        List<Address> remaining = sandbox.state()
+                .map(state -> List.copyOf(state.resources().keySet()))
+                .orElse(List.of());
         if (!problems.isEmpty() || !remaining.isEmpty()) {
             reporter.accept(new TestEvent.TeardownFailed(file, problems, remaining));
             totals = totals.withFailedTeardown();
         }
+    }
+
+    /** Destroys what the runs have created, and returns the errors. */
+    private List<Diagnostic> destroy(LoadedTopology loaded) throws InterruptedException {
+        OperationContext context = sandbox.operationContext(loaded.resolver());
+        Topology topology = loaded.topology().orElseThrow().map(TestFileRunner::withoutPreventDestroy);
+        try {
+            PlanResult planned = new PlanOperation(context).run(topology, PlanOptions.DESTROY.erasingVolumes());
+            if (planned.plan().isEmpty()) {
+                return planned.diagnostics().list();
+            }
+            ApplyResult result = new ApplyOperation(context, new StopSignal())
+                    .run(planned.plan().get());
+            return result.failed().stream()
+                    .map(failure -> failure.address() + ": " + failure.title() + ": " + failure.error())
+                    .map(reason -> Diagnostic.error("Destroy failed", reason))
+                    .toList();
+        } catch (UserError | StalePlanException e) {
+            return List.of(Diagnostic.error("Destroy failed", String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Disables {@code prevent_destroy}, which is meant to protect real resources and not simulated ones. */
+    private static Topology withoutPreventDestroy(Topology topology) {
+        Directives directives = topology.directives();
+        TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
+        lifecycles.replaceAll((_, lifecycle) -> new Lifecycle(
+                Values.bool(false),
+                lifecycle.ignoresAll(),
+                lifecycle.ignoredPaths(),
+                lifecycle.createBeforeDestroy(),
+                lifecycle.triggers(),
+                lifecycle.preconditions(),
+                lifecycle.postconditions(),
+                lifecycle.location()));
+        return topology.with(new Directives(
+                lifecycles,
+                directives.moves(),
+                directives.removals(),
+                directives.imports(),
+                directives.checks(),
+                directives.outputPreconditions()));
     }
 }
