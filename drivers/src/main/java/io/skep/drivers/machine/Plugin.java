@@ -1,8 +1,12 @@
 package io.skep.drivers.machine;
 
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -17,6 +21,17 @@ public interface Plugin extends AutoCloseable {
 
     /** Restores the plugin's config for a machine. The config is JSON that only the plugin understands. */
     void loadConfig(String config) throws RemoteException;
+
+    /** Restores a machine's config and returns this plugin. If that fails, closes the plugin. */
+    default Plugin restoring(String config) throws RemoteException {
+        try {
+            loadConfig(config);
+            return this;
+        } catch (RemoteException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
 
     /** Returns the plugin's current config for the machine. */
     String config() throws RemoteException;
@@ -124,5 +139,14 @@ public interface Plugin extends AutoCloseable {
      *
      * @param key the private key file; empty if an SSH agent holds the key
      */
-    record SshAccess(String address, int port, String user, String key) {}
+    record SshAccess(String address, int port, String user, String key) {
+        public Endpoint toEndpoint(HostTrust trust) {
+            return new Endpoint(
+                    address,
+                    port,
+                    user,
+                    Optional.of(key).filter(path -> !path.isEmpty()).map(Path::of),
+                    trust);
+        }
+    }
 }

@@ -12,7 +12,6 @@ import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,13 +48,8 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
                 || directory.metadataValue(MachineMetadata.HOST_KEY).isEmpty()) {
             return toFound(Optional.empty());
         }
-        SshAccess sshAccess = plugin.sshAccess();
-        return toFound(Optional.of(new Endpoint(
-                sshAccess.address(),
-                sshAccess.port(),
-                sshAccess.user(),
-                Optional.of(sshAccess.key()).filter(key -> !key.isEmpty()).map(Path::of),
-                new HostTrust.PublicKey(directory.metadataValue(MachineMetadata.HOST_KEY)))));
+        HostTrust trust = new HostTrust.PublicKey(directory.metadataValue(MachineMetadata.HOST_KEY));
+        return toFound(Optional.of(plugin.sshAccess().toEndpoint(trust)));
     }
 
     private Found toFound(Optional<Endpoint> endpoint) {
@@ -65,14 +59,8 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private Plugin startPlugin() throws RemoteException, InterruptedException {
-        Plugin plugin = plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::progress);
-        try {
-            plugin.loadConfig(directory.metadataValue(MachineMetadata.CONFIG));
-            return plugin;
-        } catch (RemoteException | RuntimeException e) {
-            plugin.close();
-            throw e;
-        }
+        return plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::progress)
+                .restoring(directory.metadataValue(MachineMetadata.CONFIG));
     }
 
     /** Starts the machine if it is not running and waits for SSH. Stores the host key on the first start. */

@@ -32,36 +32,17 @@ record MachineRow(
 
     /** Returns the row for a machine whose config cannot be loaded. */
     static MachineRow unreadable(String name, String error) {
-        return new MachineRow(
-                name,
-                false,
-                false,
-                "not found",
-                MachineState.ERROR,
-                "",
-                null,
-                "",
-                null,
-                error.replace("\n", ""),
-                "",
-                Duration.ZERO);
+        return withoutAnswer(name, "not found", MachineState.ERROR, error.replace("\n", ""), Duration.ZERO);
     }
 
     /** Returns the row for a machine that did not respond in time. */
     static MachineRow timedOut(MachineConfig machine, Duration timeout) {
-        return new MachineRow(
-                machine.name(),
-                false,
-                false,
-                machine.driverName(),
-                MachineState.TIMEOUT,
-                "",
-                null,
-                "",
-                null,
-                "",
-                "",
-                timeout);
+        return withoutAnswer(machine.name(), machine.driverName(), MachineState.TIMEOUT, /* error= */ "", timeout);
+    }
+
+    private static MachineRow withoutAnswer(
+            String name, String driver, MachineState state, String error, Duration time) {
+        return new MachineRow(name, false, false, driver, state, "", null, "", null, error, "", time);
     }
 
     /** Queries the machine and returns its row. */

@@ -1,5 +1,6 @@
 package io.skep.cli.machine.host;
 
+import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
@@ -59,6 +60,14 @@ public interface MachineContext {
     default void announce(String line) {
         out().println(line);
         out().flush();
+    }
+
+    /** Opens connections to hosts, which the caller closes. */
+    default HostConnections connect(Path dataDirectory) {
+        return commandContext()
+                .components()
+                .get()
+                .connect(dataDirectory, commandContext().clock());
     }
 
     default Map<String, String> environment() {

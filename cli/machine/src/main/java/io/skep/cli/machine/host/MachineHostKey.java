@@ -96,12 +96,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
     }
 
     private HostConnections openConnections() {
-        return context.commandContext()
-                .components()
-                .get()
-                .connect(
-                        context.store().directory(machine.name()),
-                        context.commandContext().clock());
+        return context.connect(context.store().directory(machine.name()));
     }
 
     private Connection connectAfterBoot(HostConnections connections, Endpoint ssh)

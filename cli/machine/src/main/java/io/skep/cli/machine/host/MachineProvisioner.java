@@ -81,12 +81,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
 
     private <T> T withConnection(RemoteOperation<T> operation) throws InterruptedException {
         Entries outputs = new LocalPaths(topologyDirectory()).resolve(hostOutputs());
-        try (HostConnections connections = context.commandContext()
-                .components()
-                .get()
-                .connect(
-                        topologyDirectory().resolve(".skep"),
-                        context.commandContext().clock())) {
+        try (HostConnections connections = context.connect(topologyDirectory().resolve(".skep"))) {
             if (machine.hasLineage() && readSetting("prepared").isEmpty()) {
                 connections.expectBoot(HOST);
             }

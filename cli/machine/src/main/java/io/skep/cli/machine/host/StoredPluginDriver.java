@@ -25,7 +25,6 @@ import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +87,8 @@ record StoredPluginDriver(
     private Found describeHost(Plugin plugin) throws RemoteException {
         Optional<Endpoint> endpoint = Optional.empty();
         if (plugin.state() == MachineState.RUNNING) {
-            SshAccess login = plugin.sshAccess();
-            Optional<Path> key =
-                    Optional.of(login.key()).filter(path -> !path.isEmpty()).map(Path::of);
             HostTrust trust = new HostTrust.KnownHosts(new MachineHostKey(context, machine).file());
-            endpoint = Optional.of(new Endpoint(login.address(), login.port(), login.user(), key, trust));
+            endpoint = Optional.of(plugin.sshAccess().toEndpoint(trust));
         }
         return new Found(
                 machine.name(), endpoint.isPresent() && !isPending(), endpoint, Optional.empty(), Entries.NONE);
@@ -247,14 +243,7 @@ record StoredPluginDriver(
 
     /** Starts a plugin process with the stored state. It logs to stderr, because scripts parse stdout. */
     private Plugin launchWithStoredState() throws RemoteException, InterruptedException {
-        Plugin plugin = launch(context.err());
-        try {
-            plugin.loadConfig(GoJson.compact(machine.value(DRIVER_BLOCK)));
-            return plugin;
-        } catch (RemoteException | RuntimeException e) {
-            plugin.close();
-            throw e;
-        }
+        return launch(context.err()).restoring(GoJson.compact(machine.value(DRIVER_BLOCK)));
     }
 
     /** Waits for a power state, then saves the plugin's state. */

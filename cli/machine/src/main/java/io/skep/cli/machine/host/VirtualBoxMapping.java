@@ -3,6 +3,7 @@ package io.skep.cli.machine.host;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.cloud.CloudFlags;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
@@ -25,29 +26,16 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     static final String NAME = "virtualbox";
     private static final String IGNORED_USAGE = "Accepted for compatibility and ignored";
 
-    private static final List<MachineFlag> FLAGS = Stream.of(
-                    Stream.of(
-                            MachineFlag.number(
-                                            "virtualbox-cpu-count",
-                                            1,
-                                            "number of CPUs for the machine (-1 to use all available CPUs)")
-                                    .withEnvVar("VIRTUALBOX_CPU_COUNT"),
-                            MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
-                                    .withEnvVar("VIRTUALBOX_MEMORY_SIZE"),
-                            MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
-                                    .withEnvVar("VIRTUALBOX_DISK_SIZE"),
-                            MachineFlag.text(
-                                            "virtualbox-image",
-                                            "",
-                                            "File or URL of a cloud image; Debian 13's by default")
-                                    .withEnvVar("VIRTUALBOX_IMAGE"),
-                            MachineFlag.text(
-                                            "virtualbox-share-folder",
-                                            "",
-                                            "Directory to share, as dir:name; it is mounted at /name")
-                                    .withEnvVar("VIRTUALBOX_SHARE_FOLDER"),
-                            MachineFlag.bool("virtualbox-no-share", "Do not share a directory")
-                                    .withEnvVar("VIRTUALBOX_NO_SHARE")),
+    private static final CloudFlags FLAGS = new CloudFlags(NAME, """
+            cpu-count    | NUMBER | VIRTUALBOX_CPU_COUNT    | 1     | CPU         | | number of CPUs for the machine (-1 to use all available CPUs)
+            memory       | NUMBER | VIRTUALBOX_MEMORY_SIZE  | 1024  | Memory      | | Size of memory for host in MB
+            disk-size    | NUMBER | VIRTUALBOX_DISK_SIZE    | 20000 | DiskSize    | | Size of disk for host in MB
+            image        | TEXT   | VIRTUALBOX_IMAGE        |       | Image       | | File or URL of a cloud image; Debian 13's by default
+            share-folder | TEXT   | VIRTUALBOX_SHARE_FOLDER |       | ShareFolder | | Directory to share, as dir:name; it is mounted at /name
+            """);
+    private static final MachineFlag NO_SHARE =
+            MachineFlag.bool("virtualbox-no-share", "Do not share a directory").withEnvVar("VIRTUALBOX_NO_SHARE");
+    private static final List<MachineFlag> IGNORED = Stream.concat(
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -59,32 +47,31 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                             .map(name -> MachineFlag.text("virtualbox-" + name, "", IGNORED_USAGE)),
                     Stream.of("host-dns-resolver", "hostonly-no-dhcp", "no-dns-proxy", "no-vtx-check")
                             .map(name -> MachineFlag.bool("virtualbox-" + name, IGNORED_USAGE)))
-            .flatMap(flags -> flags)
             .toList();
 
     @Override
     public List<MachineFlag> flags() {
-        return FLAGS;
+        return Stream.of(FLAGS.all(), List.of(NO_SHARE), IGNORED)
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override
     public void configure(MachineConfig machine, ParsedArguments arguments) {
-        FLAGS.stream()
-                .filter(flag -> flag.usage().equals(IGNORED_USAGE)
-                        && !arguments.explicitValues(flag.name()).isEmpty())
+        IGNORED.stream()
+                .filter(flag -> !arguments.explicitValues(flag.name()).isEmpty())
                 .forEach(flag -> context.err()
                         .println("WARNING: --" + flag.name()
                                 + " is ignored. The machine boots from a cloud image, and skep selects its network."));
         int cpus = arguments.number("virtualbox-cpu-count");
         String image = arguments.text("virtualbox-image");
-        String share = arguments.bool("virtualbox-no-share") ? "" : arguments.text("virtualbox-share-folder");
+        String share = arguments.bool(NO_SHARE.name()) ? "" : arguments.text("virtualbox-share-folder");
         if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
             throw MachineError.failed(
                     "--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
         }
+        FLAGS.store(machine, arguments);
         machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, DRIVER_BLOCK, "CPU");
-        machine.put(arguments.number("virtualbox-memory"), DRIVER_BLOCK, "Memory");
-        machine.put(arguments.number("virtualbox-disk-size"), DRIVER_BLOCK, "DiskSize");
         machine.put(image.contains("://") ? image : toAbsolutePath(image), DRIVER_BLOCK, "Image");
         machine.put(toAbsolutePath(share), DRIVER_BLOCK, "ShareFolder");
         machine.assignLineage();
