@@ -21,6 +21,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -32,6 +33,7 @@ import io.skep.plans.schedule.SnapshotListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -73,22 +75,11 @@ public final class VolumeCommand extends CommandGroup {
                             volume -> VolumeUsage.measure(context, volume));
                     old = OldCopies.read(context);
                 }
-                return print(
-                        options,
-                        options.output().json()
-                                ? VolumesView.listJson(volumes, old)
-                                : view(options).list(volumes, old));
+                VolumesView view = new VolumesView(skep().context().clock().now());
+                out().println(options.output().json() ? VolumesView.listJson(volumes, old) : view.list(volumes, old));
+                return ExitCode.SUCCESS;
             }));
         }
-    }
-
-    private static ExitCode print(SessionOptions options, String text) {
-        options.skep().context().out().println(text);
-        return ExitCode.SUCCESS;
-    }
-
-    private static VolumesView view(SessionOptions options) {
-        return new VolumesView(options.skep().context().clock().now());
     }
 
     /** Refreshes for a subcommand that changes nothing, and so takes no lock. */
@@ -113,6 +104,30 @@ public final class VolumeCommand extends CommandGroup {
         VolumeBackups backups(CommandRun run, AppliedCluster cluster) throws InterruptedException {
             return VolumeBackups.of(cluster.view(), cluster.state(), run.topology(), name);
         }
+
+        /**
+         * Runs the one step of a subcommand that asks nothing.
+         *
+         * @param step makes the step, given the run's timestamp
+         * @param lastLine the format of the line that reports success, for the volume's name
+         */
+        int runStep(BiFunction<VolumeBackups, String, Step> step, String lastLine) throws Exception {
+            return CommandRun.run(
+                    options,
+                    /* mayAsk= */ false,
+                    run -> {
+                        AppliedCluster cluster = run.refresh();
+                        VolumeBackups backups = backups(run, cluster);
+                        ChosenSteps steps = ChosenSteps.inOrder(List.of(step.apply(backups, run.timestamp())));
+                        NextStep again = NextStep.skep("volume", spec.name(), name);
+                        return run.complete(
+                                cluster,
+                                steps,
+                                Approval.NONE,
+                                again,
+                                () -> lastLine.formatted(backups.volume().name()));
+                    });
+        }
     }
 
     @Command(
@@ -126,19 +141,7 @@ public final class VolumeCommand extends CommandGroup {
     static final class BackUpVolume extends OnVolume {
         @Override
         public Integer call() throws Exception {
-            return CommandRun.run(options, /* mayAsk= */ false, this::backUp);
-        }
-
-        private ExitCode backUp(CommandRun run) throws InterruptedException {
-            AppliedCluster cluster = run.refresh();
-            VolumeBackups backups = backups(run, cluster);
-            ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.backUp(run.timestamp())));
-            return run.complete(
-                    cluster,
-                    steps,
-                    Approval.NONE,
-                    NextStep.skep("volume", "backup", name),
-                    () -> "Backed up volume " + backups.volume().name() + ".");
+            return runStep(VolumeBackups::backUp, "Backed up volume %s.");
         }
     }
 
@@ -153,19 +156,7 @@ public final class VolumeCommand extends CommandGroup {
     static final class DrillVolume extends OnVolume {
         @Override
         public Integer call() throws Exception {
-            return CommandRun.run(options, /* mayAsk= */ false, this::drill);
-        }
-
-        private ExitCode drill(CommandRun run) throws InterruptedException {
-            AppliedCluster cluster = run.refresh();
-            VolumeBackups backups = backups(run, cluster);
-            ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.drill(run.timestamp())));
-            return run.complete(
-                    cluster,
-                    steps,
-                    Approval.NONE,
-                    NextStep.skep("volume", "drill", name),
-                    () -> "The newest snapshot of volume " + backups.volume().name() + " passed its drill.");
+            return runStep(VolumeBackups::drill, "The newest snapshot of volume %s passed its drill.");
         }
     }
 
@@ -197,11 +188,12 @@ public final class VolumeCommand extends CommandGroup {
             VolumeBackups backups = VolumeBackups.of(context, state, topology, name);
             SnapshotListing listing = backups.snapshots(secrets(options, loaded.resolver(), context));
             List<SnapshotListing.Other> others = backups.possiblyRenamed(listing);
-            return print(
-                    options,
-                    options.output().json()
-                            ? VolumesView.snapshotsJson(listing.own(), others)
-                            : view(options).snapshots(listing.own(), others, all));
+            VolumesView view = new VolumesView(skep().context().clock().now());
+            out().println(
+                            options.output().json()
+                                    ? VolumesView.snapshotsJson(listing.own(), others)
+                                    : view.snapshots(listing.own(), others, all));
+            return ExitCode.SUCCESS;
         }
     }
 
