@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Renders declared volumes and their snapshots, for {@code skep volume} and {@code skep status}. */
 public record VolumesView(Instant now) {
@@ -168,8 +166,7 @@ public record VolumesView(Instant now) {
                         others,
                         other -> json(other.snapshot())
                                 .with("topology", other.topology())
-                                .with("volume", other.volume()))
-                .map());
+                                .with("volume", other.volume())));
     }
 
     private static JsonWriter.Fields json(Snapshot snapshot) {
@@ -186,8 +183,7 @@ public record VolumesView(Instant now) {
         return JsonWriter.toJson(document()
                 .withEach("volumes", volumes, usage -> json(usage, old))
                 .withEach("old_copies", old.copies(), VolumesView::json)
-                .with("unread_hosts", old.unread())
-                .map());
+                .with("unread_hosts", old.unread()));
     }
 
     private static JsonWriter.Fields json(VolumeUsage usage, OldCopies old) {
@@ -207,7 +203,7 @@ public record VolumesView(Instant now) {
                 .with("name", copy.name())
                 .with("volume", copy.volume())
                 .with("stranded", copy.isStranded())
-                .with("time", format(copy.time()));
+                .with("time", copy.time());
     }
 
     private static JsonWriter.Fields document() {
@@ -220,26 +216,19 @@ public record VolumesView(Instant now) {
                 .with("name", volume.name())
                 .with("host", volume.host().toString())
                 .with("status", volume.statusWord())
-                .with("backup", volume.backups().map(VolumesView::json).orElse(null))
-                .with("drill", volume.drills().map(VolumesView::json).orElse(null));
+                .with("backup", volume.backups().map(VolumesView::json))
+                .with("drill", volume.drills().map(VolumesView::json));
     }
 
-    private static Map<String, ?> json(TimerHealth timer) {
+    private static JsonWriter.Fields json(TimerHealth timer) {
         return JsonWriter.object()
                 .with("cron", timer.schedule().text())
                 .with("time_zone", timer.schedule().zone().getId())
                 .with("known", timer.record().isPresent())
-                .with("last_good", format(timer.lastGood()))
-                .with(
-                        "last_good_snapshot",
-                        timer.newestSnapshot().map(Snapshot::id).orElse(null))
+                .with("last_good", timer.lastGood())
+                .with("last_good_snapshot", timer.newestSnapshot().map(Snapshot::id))
                 .with("last_error", timer.failure().orElse(""))
-                .with("running_since", format(timer.runningSince()))
-                .with("missed_run", format(timer.missed()))
-                .map();
-    }
-
-    private static @Nullable String format(Optional<Instant> time) {
-        return time.map(Instant::toString).orElse(null);
+                .with("running_since", timer.runningSince())
+                .with("missed_run", timer.missed());
     }
 }

@@ -4,7 +4,6 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.plan.PlanJsonValues;
 import io.skep.drivers.price.FleetCost;
 import java.math.BigDecimal;
-import java.util.List;
 
 /** Converts the monthly cost of the hosts before and after a plan to JSON. Amounts are not rounded. */
 public final class CostJson {
@@ -13,18 +12,16 @@ public final class CostJson {
 
     /** Returns the value of the {@code costs} field. */
     public static JsonWriter.Fields of(FleetCost cost) {
-        List<JsonWriter.Fields> groups =
-                cost.groups().stream().map(CostJson::groupJson).toList();
-        List<JsonWriter.Fields> unpriced = cost.unpriced().entrySet().stream()
-                .map(host -> JsonWriter.object()
-                        .with("address", host.getKey().toString())
-                        .with("driver", host.getValue()))
-                .toList();
         return JsonWriter.object()
                 .with("currency", cost.prices().currency())
                 .with("month", amounts(cost.totalBefore(), cost.totalAfter()))
-                .with("kinds", groups)
-                .with("unpriced", unpriced);
+                .withEach("kinds", cost.groups(), CostJson::groupJson)
+                .withEach(
+                        "unpriced",
+                        cost.unpriced().entrySet(),
+                        host -> JsonWriter.object()
+                                .with("address", host.getKey())
+                                .with("driver", host.getValue()));
     }
 
     private static JsonWriter.Fields groupJson(FleetCost.PriceGroup group) {

@@ -56,18 +56,14 @@ public final class JsonFragments {
 
     /** Adds to an object the keys that say what a plan could not see, and what it leaves out. */
     public static JsonWriter.Fields withOmissions(JsonWriter.Fields fields, Omissions omissions) {
-        return fields.with("silent_hosts", texts(omissions.silentHosts()))
+        return fields.with("silent_hosts", omissions.silentHosts())
                 .withEach(
                         "deferred_changes",
                         omissions.deferred(),
                         deferral -> omitted(deferral.change())
                                 .with("reason", deferral.reason())
-                                .with("waits_for", texts(deferral.waitsFor()))
-                                .with(
-                                        "holds_back",
-                                        texts(omissions.heldBackBy(deferral).stream()
-                                                .map(Deferral::address)
-                                                .toList())))
+                                .with("waits_for", deferral.waitsFor())
+                                .withEach("holds_back", omissions.heldBackBy(deferral), Deferral::address))
                 .withEach("unselected_changes", omissions.unselected(), JsonFragments::omitted);
     }
 
@@ -76,10 +72,6 @@ public final class JsonFragments {
                 .with("address", change.address().toString())
                 .with("action", change.action().name().toLowerCase(Locale.ROOT))
                 .with("attributes", change.fields());
-    }
-
-    private static List<String> texts(List<Address> addresses) {
-        return addresses.stream().map(Address::toString).toList();
     }
 
     public static JsonWriter.Fields resource(Address address) {

@@ -186,15 +186,8 @@ public final class PlanJson {
      * @param isPlanned true for a change that the plan makes, and false for drift
      */
     private static JsonWriter.Fields changeJson(Change change, Plan plan, boolean isPlanned) {
-        Value before = JsonFragments.before(change);
-        Value after = JsonFragments.after(change);
-        JsonWriter.Fields details = JsonWriter.object()
-                .with("actions", JsonFragments.actions(change))
-                .with("before", PlanJsonValues.known(before))
-                .with("after", PlanJsonValues.known(after))
-                .with("after_unknown", PlanJsonValues.unknownMask(after))
-                .with("before_sensitive", PlanJsonValues.sensitiveMask(before))
-                .with("after_sensitive", PlanJsonValues.sensitiveMask(after));
+        JsonWriter.Fields details =
+                transition(JsonFragments.actions(change), JsonFragments.before(change), JsonFragments.after(change));
         if (change instanceof Change.Replace replace) {
             details.with("replace_paths", JsonFragments.replacePaths(replace.differences()));
         }
@@ -228,7 +221,8 @@ public final class PlanJson {
     private static JsonWriter.Fields outputChanges(Plan plan, Optional<State> priorState) {
         JsonWriter.Fields fields = JsonWriter.object();
         OutputChange.of(plan, priorState.map(State::outputs).orElseGet(TreeMap::new))
-                .forEach(change -> fields.with(change.name(), outputChange(change)));
+                .forEach(change -> fields.with(
+                        change.name(), transition(List.of(change.action()), change.before(), change.after())));
         return fields;
     }
 
@@ -247,14 +241,14 @@ public final class PlanJson {
         return fields;
     }
 
-    private static JsonWriter.Fields outputChange(OutputChange change) {
+    private static JsonWriter.Fields transition(List<String> actions, Value before, Value after) {
         return JsonWriter.object()
-                .with("actions", List.of(change.action()))
-                .with("before", PlanJsonValues.known(change.before()))
-                .with("after", PlanJsonValues.known(change.after()))
-                .with("after_unknown", PlanJsonValues.unknownMask(change.after()))
-                .with("before_sensitive", PlanJsonValues.sensitiveMask(change.before()))
-                .with("after_sensitive", PlanJsonValues.sensitiveMask(change.after()));
+                .with("actions", actions)
+                .with("before", PlanJsonValues.known(before))
+                .with("after", PlanJsonValues.known(after))
+                .with("after_unknown", PlanJsonValues.unknownMask(after))
+                .with("before_sensitive", PlanJsonValues.sensitiveMask(before))
+                .with("after_sensitive", PlanJsonValues.sensitiveMask(after));
     }
 
     /** Returns a plan as policies and the assertions of tests see it. */
