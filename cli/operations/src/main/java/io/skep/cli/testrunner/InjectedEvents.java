@@ -1,5 +1,6 @@
 package io.skep.cli.testrunner;
 
+import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.core.config.eval.ExpressionSession;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Applies the {@code world} block of a test run. The block lists events, such as reboots and network outages, that are
@@ -26,6 +28,8 @@ import java.util.TreeMap;
  */
 final class InjectedEvents {
 
+    private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
+    private static final Duration INDEFINITELY = Duration.ofDays(36_500);
     private static final Attribute FAULTS =
             Drivers.named("simulated").settings().attribute("faults").orElseThrow();
 
@@ -108,12 +112,14 @@ final class InjectedEvents {
     }
 
     private static void applyEvents(TestSandbox sandbox, Events events) throws InterruptedException {
+        SimulatedFleet fleet = sandbox.fleet();
+        UnaryOperator<String> name = host -> sandbox.resolveHostName(host).orElseThrow();
         for (String host : events.vanish()) {
-            sandbox.destroyHost(host);
+            fleet.vanish(name.apply(host));
         }
-        events.reboot().forEach(sandbox::reboot);
-        events.cut().forEach(sandbox::disconnect);
-        events.fillDisk().forEach(sandbox::fillDisk);
+        events.reboot().forEach(host -> fleet.reboot(name.apply(host), REBOOT_DURATION));
+        events.cut().forEach(host -> fleet.cut(name.apply(host), INDEFINITELY));
+        events.fillDisk().forEach(host -> fleet.fillDisk(name.apply(host), true));
         if (events.pass().isPresent()) {
             sandbox.advanceClock(events.pass().get());
         }

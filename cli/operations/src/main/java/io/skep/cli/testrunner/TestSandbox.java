@@ -36,9 +36,6 @@ import java.util.function.Function;
  */
 final class TestSandbox implements AutoCloseable {
 
-    private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
-    private static final Duration INDEFINITELY = Duration.ofDays(36_500);
-
     private final String testFileName;
     private final Path directory;
     private final FakePace clock = new FakePace();
@@ -131,22 +128,8 @@ final class TestSandbox implements AutoCloseable {
         return fleet.nameOf(host.startsWith("module.") ? host : "host." + host);
     }
 
-    void destroyHost(String host) throws InterruptedException {
-        fleet.vanish(resolveHostName(host).orElseThrow());
-    }
-
-    void reboot(String host) {
-        fleet.reboot(resolveHostName(host).orElseThrow(), REBOOT_DURATION);
-    }
-
-    /** Makes a host unreachable until {@link #clearFaults} is called. */
-    void disconnect(String host) {
-        fleet.cut(resolveHostName(host).orElseThrow(), INDEFINITELY);
-    }
-
-    /** Fills a host's disk until {@link #clearFaults} is called. */
-    void fillDisk(String host) {
-        fleet.fillDisk(resolveHostName(host).orElseThrow(), true);
+    SimulatedFleet fleet() {
+        return fleet;
     }
 
     void advanceClock(Duration duration) throws InterruptedException {
