@@ -22,6 +22,12 @@ public abstract class ChildCommand implements Callable<Integer> {
         return skep().context().out();
     }
 
+    /** Prints a line on standard output, at once. */
+    protected void print(String line) {
+        out().println(line);
+        out().flush();
+    }
+
     protected PrintWriter err() {
         return skep().context().err();
     }

@@ -113,8 +113,4 @@ public final class StatusCommand extends TopologyCommand {
                 state,
                 skep.context().clock().now());
     }
-
-    private void print(String text) {
-        out().println(text);
-    }
 }

@@ -125,8 +125,4 @@ public final class RecoverCommand extends TopologyCommand {
                 + skep().invocation() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;
     }
-
-    private void print(String line) {
-        out().println(line);
-    }
 }

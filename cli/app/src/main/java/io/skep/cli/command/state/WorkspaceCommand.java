@@ -161,9 +161,4 @@ public final class WorkspaceCommand extends CommandGroup {
     private String commandLine(String args) {
         return skep().invocation() + " workspace " + args;
     }
-
-    private void print(String line) {
-        out().println(line);
-        out().flush();
-    }
 }

@@ -15,7 +15,6 @@ import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.bundle.LocalPrograms;
 import io.skep.provision.bundle.RequiredImages;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,12 +120,6 @@ public final class BundleCommand extends EvaluatingCommand {
                     "There is nothing to bundle: no service uses an image. To bundle an engine, use -archive or -packages.");
         }
         return new EngineSelection.None();
-    }
-
-    private void print(String line) {
-        PrintWriter writer = out();
-        writer.println(line);
-        writer.flush();
     }
 
     private static String formatSize(Path file) {

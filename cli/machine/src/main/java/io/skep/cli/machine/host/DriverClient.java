@@ -9,6 +9,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.machine.Plugin.MachineState;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -20,10 +21,6 @@ import java.nio.file.Path;
 record DriverClient(MachineContext context, DriverMapping mapping) implements MachineReader {
     static final String NOT_RUNNING_MESSAGE = "Host is not running";
 
-    interface RemoteCall<T> {
-        T run() throws RemoteException, InterruptedException;
-    }
-
     interface DriverQuery<T> {
         T run(Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
@@ -33,9 +30,9 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     /** Runs the operation, and converts a failure to a {@link MachineError} whose message starts with the prefix. */
-    static <T> T callOrFail(String prefix, RemoteCall<T> operation) {
+    static <T> T callOrFail(String prefix, ApiCall<T> operation) {
         try {
-            return operation.run();
+            return operation.call();
         } catch (RemoteException | UserError e) {
             throw MachineError.failed(prefix + e.getMessage());
         } catch (InterruptedException e) {
