@@ -86,21 +86,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /**
      * Runs an action in a new session and returns its exit code. The output options select a JSON or a human-readable
-     * reporter, which is notified if the action throws.
+     * reporter, which writes to the given context and is notified if the action throws.
      */
-    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, SessionAction action)
+    static int run(SkepCommand skep, CommandContext context, SessionOptions options, SessionAction action)
             throws Exception {
-        return run(skep, skep.context(), options, outputOptions, action);
-    }
-
-    /** Runs an action in a new session whose reporter writes to the given context. */
-    static int run(
-            SkepCommand skep,
-            CommandContext context,
-            PlanningOptions options,
-            OutputOptions outputOptions,
-            SessionAction action)
-            throws Exception {
+        OutputOptions outputOptions = options.output();
         int exitCode;
         try (Reporter reporter = outputOptions.json()
                         ? new JsonReporter(context, skep.advice())
@@ -111,7 +101,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                                 outputOptions.compactWarnings(),
                                 outputOptions.plainProgress(),
                                 skep.advice());
-                CommandSession session = new CommandSession(skep, options, outputOptions, reporter)) {
+                CommandSession session = new CommandSession(skep, options.planning(), outputOptions, reporter)) {
             try {
                 session.planner.readPrices();
                 exitCode = action.run(session).number();

@@ -41,14 +41,14 @@ public final class SessionOptions {
 
     /** Runs an action in a session with these options and returns the exit code. */
     public int run(CommandSession.SessionAction action) throws Exception {
-        return CommandSession.run(skep(), planning, output, action);
+        return CommandSession.run(skep(), skep().context(), this, action);
     }
 
     /** Like {@link #run}, but leaves standard output to the action: progress and warnings go to standard error. */
     public int runReportingToStandardError(CommandSession.SessionAction action) throws Exception {
         CommandContext context = skep().context();
         CommandContext redirected = context.redirected(context.in(), context.err(), context.err());
-        return CommandSession.run(skep(), redirected, planning, output, action);
+        return CommandSession.run(skep(), redirected, this, action);
     }
 
     /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */

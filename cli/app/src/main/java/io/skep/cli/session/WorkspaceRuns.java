@@ -80,7 +80,7 @@ final class WorkspaceRuns {
         SkepCommand skep = options.skep().inWorkspace(name, outputs);
         int exitCode;
         try {
-            exitCode = CommandSession.run(skep, options.planning(), options.output(), action);
+            exitCode = CommandSession.run(skep, skep.context(), options, action);
         } catch (Exception e) {
             exitCode = options.report("[" + name + "] ", skep, e);
         }
