@@ -52,7 +52,7 @@ public final class HumanTestReporter implements Consumer<TestEvent> {
             case TestEvent.FilesRead(Collection<Diagnostic> problems, Sources sources) ->
                 problems.forEach(problem -> printDiagnostic(problem, sources));
             case TestEvent.FileStarted(TestFile file) -> printLine(file.name() + "... " + style.faint("in progress"));
-            case TestEvent.RunFinished(TestFile file, TestRunResult result) -> printRun(file, result);
+            case TestEvent.RunFinished(TestFile _, TestRunResult result) -> printRun(result);
             case TestEvent.TeardownStarted(TestFile file) ->
                 printLine(file.name() + "... " + style.faint("tearing down"));
             case TestEvent.TeardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) ->
@@ -64,7 +64,7 @@ public final class HumanTestReporter implements Consumer<TestEvent> {
         }
     }
 
-    private void printRun(TestFile file, TestRunResult result) {
+    private void printRun(TestRunResult result) {
         printLine("  run \"" + result.run().name() + "\"... " + formatStatus(result.status()));
         if (verbose) {
             Optional<String> details = result.state()
