@@ -4,24 +4,24 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.ComposeMerger;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Builds a topology block from the keys of a Compose file. Values are converted by the block's schema as if they were
- * written in the topology, but diagnostics point into the Compose file. Settings that the schema does not have are
- * reported as unsupported.
+ * written in the topology, but diagnostics point into the Compose file.
  */
 final class BlockDraft {
-
-    private static final String NOT_SUPPORTED = "skep does not support this setting yet.";
 
     private final Schema schema;
     private final String path;
@@ -50,19 +50,42 @@ final class BlockDraft {
      * @param key the Compose key for messages, relative to this draft's path
      */
     BlockDraft put(String name, Value value, String key, SourceRange keyLocation) {
-        Optional<Attribute> attribute = schema.attribute(name);
-        if (attribute.isEmpty()) {
-            stack.unsupportedKeys().report(path + "." + key, NOT_SUPPORTED, keyLocation);
-        } else {
-            AttributeConversion.convert(
-                            stack.variables().unknowns().restore(value),
-                            attribute.get().type(),
-                            path + "." + key,
-                            keyLocation,
-                            stack.diagnostics())
-                    .ifPresent(converted -> values.put(name, converted));
+        Value restored = stack.variables().unknowns().restore(value);
+        Type type = schema.attribute(name).orElseThrow().type();
+        AttributeConversion.convert(restored, type, path + "." + key, keyLocation, stack.diagnostics())
+                .ifPresent(converted -> values.put(name, converted));
+        return this;
+    }
+
+    /** Sets an attribute to the value of a Compose key of the same name. */
+    BlockDraft put(String name, Value value, SourceRange keyLocation) {
+        return put(name, value, name, keyLocation);
+    }
+
+    /** Copies scalar keys of a mapping to the attributes with the same names. */
+    BlockDraft copy(Mapping source, String... keys) {
+        for (String key : keys) {
+            copyAs(key, source, key);
         }
         return this;
+    }
+
+    /** Copies a scalar key to an attribute. Does nothing if the key is absent. */
+    BlockDraft copyAs(String name, Mapping source, String key) {
+        return copyAs(name, source, key, key);
+    }
+
+    /** Copies a scalar key that messages name by a longer path, such as {@code deploy.replicas}. */
+    BlockDraft copyAs(String name, Mapping source, String key, String keyPath) {
+        source.text(key).ifPresent(text -> put(name, Values.text(text), keyPath, source.keyRange(key)));
+        return this;
+    }
+
+    /** Copies a key that holds name-value pairs to a map attribute. Does nothing if the key is absent. */
+    BlockDraft copyMapAs(String name, Mapping source, String key, String keyPath) {
+        return source.has(key)
+                ? put(name, Values.textEntries(ComposeMerger.strings(source, key)), keyPath, source.keyRange(key))
+                : this;
     }
 
     /** Adds entries to a map attribute. */
@@ -71,28 +94,19 @@ final class BlockDraft {
         return put(name, existing.overlaidWith(additions), key, keyLocation);
     }
 
-    /** Returns whether the schema has the attribute. */
-    boolean supports(String name) {
-        return schema.attribute(name).isPresent();
+    /** Starts a nested block, or returns the existing one if the block is not repeatable. */
+    BlockDraft block(String name, String key, SourceRange keyLocation) {
+        Nested nested = schema.block(name).orElseThrow();
+        List<BlockDraft> drafts = blocks.computeIfAbsent(name, _ -> new ArrayList<>());
+        if (nested.repeated() || drafts.isEmpty()) {
+            drafts.add(new BlockDraft(nested.schema(), path + "." + key, keyLocation, stack));
+        }
+        return drafts.getLast();
     }
 
-    /**
-     * Starts a nested block, or returns the existing one if the block is not repeatable. If the schema has no such
-     * block, reports the key as unsupported and returns empty.
-     */
-    Optional<BlockDraft> block(String name, String key, SourceRange keyLocation) {
-        Optional<Nested> nested = schema.block(name);
-        if (nested.isEmpty()) {
-            stack.unsupportedKeys().report(path + "." + key, NOT_SUPPORTED, keyLocation);
-            return Optional.empty();
-        }
-        List<BlockDraft> drafts = blocks.computeIfAbsent(name, _ -> new ArrayList<>());
-        if (!nested.get().repeated() && !drafts.isEmpty()) {
-            return Optional.of(drafts.getFirst());
-        }
-        BlockDraft draft = new BlockDraft(nested.get().schema(), path + "." + key, keyLocation, stack);
-        drafts.add(draft);
-        return Optional.of(draft);
+    /** Returns the nested block for a Compose key of the same name. */
+    BlockDraft block(String name, SourceRange keyLocation) {
+        return block(name, name, keyLocation);
     }
 
     /** Returns whether any nested block of this type has the attribute set to the value. */

@@ -41,7 +41,7 @@ final class BuildConverter {
         SourceRange location = service.location("build");
         BlockDraft draft = new BlockDraft(new ImageBlock().schema(), service.path("build"), location, service.stack());
         draft.put(ImageSchema.CONTEXT, Values.text(build.text("context").orElse(defaultContext)), "context", location);
-        ComposeService.copyScalars(build, draft, ImageSchema.DOCKERFILE, ImageSchema.TARGET);
+        draft.copy(build, ImageSchema.DOCKERFILE, ImageSchema.TARGET);
         draft.put(ImageSchema.ARGS, args(service, build.mapping("args")), "args", build.keyRange("args"));
         Entries secrets = secrets(service, build);
         if (!secrets.equals(Entries.NONE)) {

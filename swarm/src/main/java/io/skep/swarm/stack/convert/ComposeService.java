@@ -1,12 +1,9 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.WarningType;
-import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.UnknownMarks;
-import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import java.util.Map;
@@ -21,41 +18,6 @@ import java.util.function.UnaryOperator;
  * @param stack the stack that the service belongs to
  */
 record ComposeService(String name, Mapping definition, BlockDraft draft, StackModel stack) {
-
-    /**
-     * Copies a scalar key of a mapping to an attribute of a block. Does nothing if the key is absent.
-     *
-     * @param path how messages name the key, such as {@code deploy.replicas}
-     */
-    static void copyScalar(Mapping source, String key, String path, BlockDraft target, String attribute) {
-        source.text(key).ifPresent(text -> target.put(attribute, Values.text(text), path, source.keyRange(key)));
-    }
-
-    /** Copies scalar keys of a mapping to the attributes with the same names. */
-    static void copyScalars(Mapping source, BlockDraft target, String... keys) {
-        for (String key : keys) {
-            copyScalar(source, key, key, target, key);
-        }
-    }
-
-    /** Copies a scalar key of the service to an attribute. */
-    void copyScalar(String key, String attribute) {
-        copyScalar(definition, key, key, draft, attribute);
-    }
-
-    /** Copies a key of the service that holds a string or a list of strings to a list attribute. */
-    void copyStrings(String key, String attribute) {
-        definition
-                .get(key)
-                .ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, location(key)));
-    }
-
-    /** Copies a key that holds name-value pairs to a map attribute of a block. Does nothing if the key is absent. */
-    static void copyMap(Mapping source, String key, String path, BlockDraft target, String attribute) {
-        if (source.has(key)) {
-            target.put(attribute, Values.textEntries(ComposeMerger.strings(source, key)), path, source.keyRange(key));
-        }
-    }
 
     /**
      * Transforms a text now or, if it contains a value that is unknown until apply, arranges for the apply to do so.

@@ -25,28 +25,36 @@ final class ContainerConverter {
     private ContainerConverter() {}
 
     static void convert(ComposeService service) {
-        service.copyScalar("image", "image");
+        Mapping definition = service.definition();
+        BlockDraft draft = service.draft();
+        draft.copy(definition, "image");
         convertCommand(service, "entrypoint", "command");
         convertCommand(service, "command", "args");
-        service.copyScalar("user", "user");
-        service.copyScalar("working_dir", "workdir");
-        service.copyScalar("hostname", "hostname");
-        service.copyScalar("tty", "tty");
-        service.copyScalar("stdin_open", "stdin");
-        service.copyScalar("init", "init");
-        service.copyScalar("read_only", "read_only");
-        service.copyScalar("stop_signal", "stop_signal");
-        service.copyScalar("stop_grace_period", "stop_grace_period");
-        service.copyScalar("isolation", "isolation");
-        service.copyScalar("oom_score_adj", "oom_score_adj");
-        service.copyStrings("group_add", "groups");
-        ComposeService.copyMap(service.definition(), "sysctls", "sysctls", service.draft(), "sysctls");
+        draft.copy(definition, "user")
+                .copyAs("workdir", definition, "working_dir")
+                .copy(definition, "hostname", "tty")
+                .copyAs("stdin", definition, "stdin_open")
+                .copy(
+                        definition,
+                        "init",
+                        "read_only",
+                        "stop_signal",
+                        "stop_grace_period",
+                        "isolation",
+                        "oom_score_adj");
+        if (definition.has("group_add")) {
+            draft.put(
+                    "groups", Values.texts(definition.texts("group_add")), "group_add", service.location("group_add"));
+        }
+        draft.copyMapAs("sysctls", definition, "sysctls", "sysctls");
         convertCapabilities(service, "cap_add");
         convertCapabilities(service, "cap_drop");
         convertUlimits(service);
         convertExtraHosts(service);
-        convertDns(service);
-        convertCredentialSpec(service);
+        convertDns(service, "dns", "servers");
+        convertDns(service, "dns_search", "search");
+        convertDns(service, "dns_opt", "options");
+        service.definition().nested("credential_spec").ifPresent(spec -> convertCredentialSpec(service, spec));
     }
 
     private static void convertCommand(ComposeService service, String key, String attribute) {
@@ -93,7 +101,7 @@ final class ContainerConverter {
                     .map(name -> name.strip().toUpperCase(Locale.ROOT))
                     .map(name -> name.equals("ALL") || name.startsWith("CAP_") ? name : "CAP_" + name)
                     .toList();
-            service.draft().put(key, Values.texts(names), key, service.location(key));
+            service.draft().put(key, Values.texts(names), service.location(key));
         });
     }
 
@@ -107,7 +115,7 @@ final class ContainerConverter {
                         : YamlNode.text(entry.value()).orElse("");
                 amounts.put(name, Values.text(amount));
             });
-            service.draft().put("ulimits", Entries.of(amounts), "ulimits", service.location("ulimits"));
+            service.draft().put("ulimits", Entries.of(amounts), service.location("ulimits"));
         });
     }
 
@@ -128,37 +136,23 @@ final class ContainerConverter {
         });
     }
 
-    private static void convertDns(ComposeService service) {
-        Map<String, String> attributes = Map.of("dns", "servers", "dns_search", "search", "dns_opt", "options");
-        for (String key : List.of("dns", "dns_search", "dns_opt")) {
-            service.definition()
-                    .get(key)
-                    .ifPresent(value -> service.draft()
-                            .block("dns", key, service.location(key))
-                            .ifPresent(dns -> dns.put(
-                                    attributes.getOrDefault(key, key),
-                                    Values.texts(YamlNode.texts(value)),
-                                    key,
-                                    service.location(key))));
+    private static void convertDns(ComposeService service, String key, String attribute) {
+        if (service.definition().has(key)) {
+            Value values = Values.texts(service.definition().texts(key));
+            service.draft().block("dns", key, service.location(key)).put(attribute, values, key, service.location(key));
         }
     }
 
-    private static void convertCredentialSpec(ComposeService service) {
+    private static void convertCredentialSpec(ComposeService service, Mapping spec) {
         SourceRange location = service.location("credential_spec");
-        service.definition()
-                .nested("credential_spec")
-                .ifPresent(spec -> service.draft()
-                        .block("privileges", "credential_spec", location)
-                        .flatMap(privileges -> privileges.block("credential_spec", "credential_spec", location))
-                        .ifPresent(draft -> convertCredentialSpec(service, spec, draft)));
-    }
-
-    private static void convertCredentialSpec(ComposeService service, Mapping spec, BlockDraft draft) {
-        ComposeService.copyScalars(spec, draft, "file", "registry");
-        SourceRange location = spec.keyRange("config");
+        BlockDraft draft = service.draft()
+                .block("privileges", "credential_spec", location)
+                .block("credential_spec", location)
+                .copy(spec, "file", "registry");
+        SourceRange configLocation = spec.keyRange("config");
         spec.text("config")
-                .flatMap(source -> FileMountsConverter.resolveReference(service, "config", source, location))
-                .ifPresent(reference -> draft.put("config", reference, "config", location));
+                .flatMap(source -> FileMountsConverter.resolveReference(service, "config", source, configLocation))
+                .ifPresent(reference -> draft.put("config", reference, configLocation));
     }
 
     /**
@@ -167,39 +161,24 @@ final class ContainerConverter {
      */
     static void convertHealthcheck(ComposeService service) {
         service.definition().nested("healthcheck").ifPresent(check -> {
-            SourceRange location = service.location("healthcheck");
-            Optional<BlockDraft> health = service.draft().block("health", "healthcheck", location);
-            if (health.isEmpty()) {
-                return;
-            }
+            BlockDraft health = service.draft().block("health", "healthcheck", service.location("healthcheck"));
             if (check.text("disable").filter("true"::equals).isPresent()) {
-                health.get().put("command", Values.texts(List.of("NONE")), "disable", check.keyRange("disable"));
+                health.put("command", Values.texts(List.of("NONE")), "disable", check.keyRange("disable"));
                 return;
             }
-            health.get()
-                    .put(
-                            "command",
-                            Values.texts(check.text("test")
-                                    .map(text -> List.of("CMD-SHELL", text))
-                                    .orElseGet(() -> check.texts("test"))),
-                            "test",
-                            check.keyRange("test"));
-            ComposeService.copyScalars(
-                    check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
+            List<String> test =
+                    check.text("test").map(text -> List.of("CMD-SHELL", text)).orElseGet(() -> check.texts("test"));
+            health.put("command", Values.texts(test), "test", check.keyRange("test"))
+                    .copy(check, "interval", "timeout", "retries", "start_period", "start_interval");
         });
     }
 
     /** Converts {@code logging}. Options without a driver apply to {@code json-file}, the usual default of engines. */
     static void convertLogging(ComposeService service) {
-        service.definition()
-                .nested("logging")
-                .filter(logging -> !logging.entries().isEmpty())
-                .ifPresent(logging -> service.draft()
-                        .block("log", "logging", service.location("logging"))
-                        .ifPresent(log -> fillLog(service, logging, log)));
-    }
-
-    private static void fillLog(ComposeService service, Mapping logging, BlockDraft log) {
+        Mapping logging = service.definition().mapping("logging");
+        if (logging.entries().isEmpty()) {
+            return;
+        }
         if (logging.text("driver").isEmpty()) {
             service.warn(
                     StackWarnings.LOG_DRIVER_NOT_SET,
@@ -207,12 +186,10 @@ final class ContainerConverter {
                     "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
                     service.location("logging"));
         }
-        log.put(
-                "driver",
-                Values.text(logging.text("driver").orElse("json-file")),
-                "driver",
-                logging.keyRange("driver"));
-        ComposeService.copyMap(logging, "options", "options", log, "options");
+        service.draft()
+                .block("log", "logging", service.location("logging"))
+                .put("driver", Values.text(logging.text("driver").orElse("json-file")), logging.keyRange("driver"))
+                .copyMapAs("options", logging, "options", "options");
     }
 
     /**

@@ -25,13 +25,12 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
 
     /** Fills in the block. Reports an error and returns false if the content is not available. */
     boolean fill(Mapping content, BlockDraft draft) {
-        draft.put("labels", stack.names().labels(content), "labels", location);
-        ComposeService.copyScalar(content, "template_driver", "template_driver", draft, "template");
+        draft.put("labels", stack.names().labels(content), location);
+        draft.copyAs("template", content, "template_driver");
         if (kind == ContentKind.SECRET && content.text("driver").isPresent()) {
-            draft.block("driver", "driver", location).ifPresent(driver -> {
-                ComposeService.copyScalar(content, "driver", "driver", driver, "name");
-                ComposeService.copyMap(content, "driver_opts", "driver_opts", driver, "options");
-            });
+            draft.block("driver", location)
+                    .copyAs("name", content, "driver")
+                    .copyMapAs("options", content, "driver_opts", "driver_opts");
             return true;
         }
         if (content.text("file").isPresent()) {

@@ -10,7 +10,6 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,20 +34,20 @@ final class DeployConverter {
     static void convert(ComposeService service) {
         Mapping deploy = service.definition().mapping("deploy");
         BlockDraft draft = service.draft();
-        ComposeService.copyScalar(deploy, "mode", "deploy.mode", draft, "mode");
+        draft.copyAs("mode", deploy, "mode", "deploy.mode");
         deploy.text("endpoint_mode")
                 .ifPresent(mode -> draft.put(
                         "endpoint_mode",
                         Values.text(mode.toLowerCase(Locale.ROOT)),
                         "deploy.endpoint_mode",
                         deploy.keyRange("endpoint_mode")));
-        ComposeService.copyScalar(deploy, "replicas", "deploy.replicas", draft, "replicas");
+        draft.copyAs("replicas", deploy, "replicas", "deploy.replicas");
         if (deploy.text("replicas").isEmpty()) {
-            service.copyScalar("scale", "replicas");
+            draft.copyAs("replicas", service.definition(), "scale");
         }
         if (deploy.text("mode").filter("replicated-job"::equals).isPresent()) {
             // docker stack deploy runs all tasks of a job at once.
-            ComposeService.copyScalar(deploy, "replicas", "deploy.replicas", draft, "max_concurrent");
+            draft.copyAs("max_concurrent", deploy, "replicas", "deploy.replicas");
         }
         convertBlock(service, deploy, "update_config", "update", ROLLOUT_KEYS);
         convertBlock(service, deploy, "rollback_config", "rollback", ROLLOUT_KEYS);
@@ -68,14 +67,13 @@ final class DeployConverter {
         for (String key : extension.entries().keySet()) {
             if (List.of("schedule", "time_zone").contains(key)
                     && extension.text(key).isPresent()) {
-                ComposeService.copyScalar(extension, key, "x-skep." + key, service.draft(), key);
+                service.draft().copyAs(key, extension, key, "x-skep." + key);
             } else if (key.equals(Ping.BLOCK)
                     && Ping.OUTCOMES.containsAll(
                             extension.mapping(key).entries().keySet())) {
                 service.draft()
                         .block(key, "x-skep.ping", extension.keyRange(key))
-                        .ifPresent(
-                                ping -> ComposeService.copyScalars(extension.mapping(key), ping, "success", "failure"));
+                        .copy(extension.mapping(key), "success", "failure");
             } else {
                 service.reportError(
                         "x-skep." + key,
@@ -100,11 +98,10 @@ final class DeployConverter {
     }
 
     private static void convertBlock(ComposeService service, Mapping deploy, String key, String block, String... keys) {
-        deploy.nested(key)
-                .filter(settings -> !settings.entries().isEmpty())
-                .ifPresent(settings -> service.draft()
-                        .block(block, "deploy." + key, deploy.keyRange(key))
-                        .ifPresent(draft -> ComposeService.copyScalars(settings, draft, keys)));
+        Mapping settings = deploy.mapping(key);
+        if (!settings.entries().isEmpty()) {
+            service.draft().block(block, "deploy." + key, deploy.keyRange(key)).copy(settings, keys);
+        }
     }
 
     private static void convertPlacement(ComposeService service, Mapping placement) {
@@ -119,8 +116,7 @@ final class DeployConverter {
                     "deploy.placement.constraints",
                     placement.keyRange("constraints"));
         }
-        ComposeService.copyScalar(
-                placement, "max_replicas_per_node", "deploy.placement.max_replicas_per_node", draft, "max_per_node");
+        draft.copyAs("max_per_node", placement, "max_replicas_per_node", "deploy.placement.max_replicas_per_node");
 
         List<String> spreads = placement.items("preferences").stream()
                 .flatMap(preference ->
@@ -140,11 +136,11 @@ final class DeployConverter {
         Mapping resources = service.definition().mapping("deploy").mapping("resources");
         Mapping limits = resources.mapping("limits");
         Mapping reservations = resources.mapping("reservations");
-        convertAmount(service, limits, "cpus", "limits", "cpus", "cpus");
-        convertAmount(service, limits, "memory", "limits", "memory", "mem_limit");
-        convertAmount(service, limits, "pids", "limits", "pids", "pids_limit");
-        convertAmount(service, reservations, "cpus", "reservations", "cpus", /* legacyKey= */ "");
-        convertAmount(service, reservations, "memory", "reservations", "memory", "mem_reservation");
+        convertAmount(service, limits, "cpus", "limits", "cpus");
+        convertAmount(service, limits, "memory", "limits", "mem_limit");
+        convertAmount(service, limits, "pids", "limits", "pids_limit");
+        convertAmount(service, reservations, "cpus", "reservations", /* legacyKey= */ "");
+        convertAmount(service, reservations, "memory", "reservations", "mem_reservation");
         convertGenericResources(service, reservations);
         if (reservations.has("devices")) {
             service.reportUnsupported(
@@ -160,25 +156,22 @@ final class DeployConverter {
      *     there is none. A negative value of that key is skipped.
      */
     private static void convertAmount(
-            ComposeService service, Mapping source, String key, String block, String attribute, String legacyKey) {
+            ComposeService service, Mapping source, String key, String block, String legacyKey) {
         if (source.text(key).isPresent()) {
-            resourcesBlock(service, block, source)
-                    .ifPresent(draft -> ComposeService.copyScalar(source, key, key, draft, attribute));
+            resourcesBlock(service, block, source).copy(source, key);
         } else if (!legacyKey.isEmpty()
                 && service.definition()
                         .text(legacyKey)
                         .filter(text -> !text.startsWith("-"))
                         .isPresent()) {
-            resourcesBlock(service, block, service.definition())
-                    .ifPresent(draft ->
-                            ComposeService.copyScalar(service.definition(), legacyKey, legacyKey, draft, attribute));
+            resourcesBlock(service, block, service.definition()).copyAs(key, service.definition(), legacyKey);
         }
     }
 
-    private static Optional<BlockDraft> resourcesBlock(ComposeService service, String block, Mapping source) {
+    private static BlockDraft resourcesBlock(ComposeService service, String block, Mapping source) {
         return service.draft()
                 .block("resources", "deploy.resources", source.range())
-                .flatMap(resources -> resources.block(block, block, source.range()));
+                .block(block, source.range());
     }
 
     private static void convertGenericResources(ComposeService service, Mapping reservations) {
@@ -193,11 +186,11 @@ final class DeployConverter {
         }
         if (!amounts.isEmpty()) {
             resourcesBlock(service, "reservations", reservations)
-                    .ifPresent(draft -> draft.put(
+                    .put(
                             "generic",
                             Entries.of(amounts),
                             "generic_resources",
-                            reservations.keyRange("generic_resources")));
+                            reservations.keyRange("generic_resources"));
         }
     }
 }

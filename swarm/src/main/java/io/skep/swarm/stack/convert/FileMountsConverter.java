@@ -34,20 +34,13 @@ final class FileMountsConverter {
             SourceRange location = item.range();
             String source = file.text("source").orElse("");
             Optional<Value> reference = resolveReference(service, kind, source, location);
-            if (reference.isEmpty()) {
-                continue;
-            }
-            Optional<BlockDraft> block = service.draft().block(kind, section, location);
-            if (block.isPresent()) {
-                block.get()
-                        .put("source", reference.get(), "source", location)
-                        .put(
-                                "target",
-                                Values.text(file.text("target").orElse(defaultDirectory + source)),
-                                "target",
-                                location);
-                ComposeService.copyScalars(file, block.get(), "uid", "gid");
-                copyMode(service, section, file, block.get());
+            if (reference.isPresent()) {
+                BlockDraft block = service.draft()
+                        .block(kind, section, location)
+                        .put("source", reference.get(), location)
+                        .put("target", Values.text(file.text("target").orElse(defaultDirectory + source)), location)
+                        .copy(file, "uid", "gid");
+                copyMode(service, section, file, block);
             }
         }
     }
@@ -68,7 +61,7 @@ final class FileMountsConverter {
                             .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
                     mode.range());
         }
-        target.put("mode", toOctal(mode), "mode", mode.range());
+        target.put("mode", toOctal(mode), mode.range());
     }
 
     /**

@@ -31,16 +31,16 @@ final class NetworksConverter {
         // A bridge network is limited to one host, so a swarm's counterpart is the default, an overlay network.
         network.text("driver")
                 .filter(driver -> !driver.equals("default") && !driver.equals("bridge"))
-                .ifPresent(driver -> draft.put("driver", Values.text(driver), "driver", network.keyRange("driver")));
-        ComposeService.copyScalars(network, draft, "attachable", "internal");
-        ComposeService.copyScalar(network, "enable_ipv6", "enable_ipv6", draft, "ipv6");
+                .ifPresent(driver -> draft.put("driver", Values.text(driver), network.keyRange("driver")));
+        draft.copy(network, "attachable", "internal");
+        draft.copyAs("ipv6", network, "enable_ipv6");
         if (network.text("enable_ipv4").filter("false"::equals).isPresent()) {
             SourceRange location = network.keyRange("enable_ipv4");
             stack.unsupportedKeys()
                     .report(path + ".enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
         }
         convertOptions(network, draft);
-        draft.put("labels", stack.names().labels(network), "labels", network.range());
+        draft.put("labels", stack.names().labels(network), network.range());
         network.nested("ipam").ifPresent(ipam -> convertIpam(path, ipam, draft, stack.unsupportedKeys()));
     }
 
@@ -55,7 +55,7 @@ final class NetworksConverter {
             if (encrypted != null && !encrypted.equals("false")) {
                 draft.put(ENCRYPTED, Values.bool(true), "driver_opts", location);
             }
-            if (draft.supports("mtu") && options.containsKey(MTU)) {
+            if (options.containsKey(MTU)) {
                 draft.put("mtu", Values.text(String.valueOf(options.remove(MTU))), "driver_opts", location);
             }
             draft.put("options", Values.textEntries(options), "driver_opts", location);
@@ -65,25 +65,17 @@ final class NetworksConverter {
     private static void convertIpam(String path, Mapping ipam, BlockDraft draft, UnsupportedKeys unsupportedKeys) {
         ipam.text("driver")
                 .filter(driver -> !driver.equals("default"))
-                .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
-        ComposeService.copyMap(ipam, "options", "ipam.options", draft, "ipam_options");
+                .ifPresent(_ -> draft.copyAs("ipam_driver", ipam, "driver", "ipam.driver"));
+        draft.copyMapAs("ipam_options", ipam, "options", "ipam.options");
         List<YamlNode> pools = ipam.items("config");
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
                 unsupportedKeys.report(path + ".ipam.config", pool, UNSUPPORTED_POOL_KEYS);
                 // The first pool goes into the network block's own attributes. Each further one is a pool block.
-                if (index == 0) {
-                    convertPool(pool, draft);
-                } else {
-                    draft.block("pool", "ipam.config", pool.range())
-                            .ifPresent(poolDraft -> convertPool(pool, poolDraft));
-                }
+                BlockDraft target = index == 0 ? draft : draft.block("pool", "ipam.config", pool.range());
+                target.copy(pool, "subnet", "gateway", "ip_range");
             }
         }
-    }
-
-    private static void convertPool(Mapping pool, BlockDraft draft) {
-        ComposeService.copyScalars(pool, draft, "subnet", "gateway", "ip_range");
     }
 
     /**
@@ -110,15 +102,14 @@ final class NetworksConverter {
         List<String> aliases =
                 new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(service.name()));
         aliases.addAll(settings.texts("aliases"));
-        service.draft().block("network", "networks", location).ifPresent(network -> {
-            network.put("source", Values.text(ObjectNames.reference(address)), "source", location)
-                    .put(
-                            "aliases",
-                            Values.texts(aliases.stream().distinct().sorted().toList()),
-                            "aliases",
-                            location);
-            ComposeService.copyMap(settings, "driver_opts", "driver_opts", network, "options");
-        });
+        service.draft()
+                .block("network", "networks", location)
+                .put("source", Values.text(ObjectNames.reference(address)), location)
+                .put(
+                        "aliases",
+                        Values.texts(aliases.stream().distinct().sorted().toList()),
+                        location)
+                .copyMapAs("options", settings, "driver_opts", "driver_opts");
         settings.entries().forEach((name, entry) -> {
             if (!List.of("aliases", "driver_opts").contains(name)
                     && !name.startsWith("x-")

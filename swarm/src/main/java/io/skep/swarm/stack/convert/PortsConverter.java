@@ -158,13 +158,13 @@ public final class PortsConverter {
 
     private static void publish(ComposeService service, Port port) {
         SourceRange location = port.location();
-        service.draft().block("port", "ports", location).ifPresent(draft -> {
-            draft.put("target", Values.number(port.target()), "target", location)
-                    .put("protocol", Values.text(port.protocol()), "protocol", location)
-                    .put("mode", Values.text(port.mode()), "mode", location);
-            if (port.published() != 0) {
-                draft.put("published", Values.number(port.published()), "published", location);
-            }
-        });
+        BlockDraft draft = service.draft()
+                .block("port", "ports", location)
+                .put("target", Values.number(port.target()), location)
+                .put("protocol", Values.text(port.protocol()), location)
+                .put("mode", Values.text(port.mode()), location);
+        if (port.published() != 0) {
+            draft.put("published", Values.number(port.published()), location);
+        }
     }
 }

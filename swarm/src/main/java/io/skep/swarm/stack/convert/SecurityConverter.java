@@ -9,7 +9,6 @@ import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import io.skep.swarm.warning.StackWarnings;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -92,16 +91,13 @@ final class SecurityConverter {
     }
 
     private static void put(ComposeService service, String attribute, Value value, SourceRange location) {
-        privilegesBlock(service, location).ifPresent(draft -> draft.put(attribute, value, KEY, location));
+        service.draft().block("privileges", KEY, location).put(attribute, value, KEY, location);
     }
 
     private static void put(ComposeService service, String block, String attribute, Value value, SourceRange location) {
-        privilegesBlock(service, location)
-                .flatMap(draft -> draft.block(block, KEY, location))
-                .ifPresent(draft -> draft.put(attribute, value, KEY, location));
-    }
-
-    private static Optional<BlockDraft> privilegesBlock(ComposeService service, SourceRange location) {
-        return service.draft().block("privileges", KEY, location);
+        service.draft()
+                .block("privileges", KEY, location)
+                .block(block, KEY, location)
+                .put(attribute, value, KEY, location);
     }
 }

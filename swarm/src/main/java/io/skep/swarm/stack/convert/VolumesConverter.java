@@ -3,6 +3,7 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.ShortVolume;
@@ -52,22 +53,17 @@ final class VolumesConverter {
 
     private static void convertMount(ComposeService service, ShortVolume volume, SourceRange location) {
         String type = volume.source().filter(ShortVolume::isPath).isPresent() ? "bind" : "volume";
-        Optional<BlockDraft> mount = addMount(service, "volumes", type, volume.target(), location);
-        if (mount.isEmpty()) {
-            return;
-        }
-        volume.source().ifPresent(source -> convertSource(service, mount.get(), type, source, location));
+        BlockDraft mount = addMount(service, "volumes", type, volume.target(), location);
+        volume.source().ifPresent(source -> convertSource(service, mount, type, source, location));
         if (volume.options().lastIndexOf("ro") > volume.options().lastIndexOf("rw")) {
-            mount.get().put("read_only", Values.bool(true), "read_only", location);
+            mount.put("read_only", Values.bool(true), location);
         }
         for (String option : volume.options()) {
 
             if (PROPAGATIONS.contains(option)) {
-                optionsBlock(mount.get(), "bind", location)
-                        .ifPresent(bind -> bind.put("propagation", Values.text(option), "propagation", location));
+                mount.block("bind", location).put("propagation", Values.text(option), location);
             } else if (option.equals("nocopy")) {
-                optionsBlock(mount.get(), "volume", location)
-                        .ifPresent(optionsDraft -> optionsDraft.put("no_copy", Values.bool(true), "nocopy", location));
+                mount.block("volume", location).put("no_copy", Values.bool(true), "nocopy", location);
             } else if (RELABEL_OPTIONS.contains(option)) {
                 if (type.equals("bind")) {
                     service.reportUnsupported("volumes", RELABEL_UNSUPPORTED, location);
@@ -85,47 +81,37 @@ final class VolumesConverter {
             service.reportUnsupported("volumes.type", IMAGE_UNSUPPORTED, volume.keyRange("type"));
             return;
         }
-        Optional<BlockDraft> mountBlock =
+        BlockDraft mount =
                 addMount(service, "volumes", type, volume.text("target").orElse(""), location);
-        if (mountBlock.isEmpty()) {
-            return;
-        }
-        BlockDraft mount = mountBlock.get();
         volume.text("source")
                 .ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
-        ComposeService.copyScalars(volume, mount, "read_only");
+        mount.copy(volume, "read_only");
         service.reportUnsupported("volumes", volume, Map.of("image", IMAGE_UNSUPPORTED));
         volume.nested("bind").ifPresent(settings -> convertBindOptions(service, settings, mount));
-        volume.nested("volume")
-                .ifPresent(settings -> optionsBlock(mount, "volume", location).ifPresent(optionsDraft -> {
-                    ComposeService.copyScalar(settings, "nocopy", "nocopy", optionsDraft, "no_copy");
-                    ComposeService.copyScalars(settings, optionsDraft, "subpath");
-                    if (settings.has("labels")) {
-                        optionsDraft.add(
-                                "labels",
-                                Values.textEntries(ComposeMerger.strings(settings, "labels")),
-                                "labels",
-                                settings.keyRange("labels"));
-                    }
-                }));
-        volume.nested("tmpfs")
-                .ifPresent(settings -> optionsBlock(mount, "tmpfs", location).ifPresent(optionsDraft -> {
-                    ComposeService.copyScalars(settings, optionsDraft, "size");
-                    FileMountsConverter.copyMode(service, "volumes.tmpfs", settings, optionsDraft);
-                }));
+        volume.nested("volume").ifPresent(settings -> {
+            BlockDraft options = mount.block("volume", location)
+                    .copyAs("no_copy", settings, "nocopy")
+                    .copy(settings, "subpath");
+            if (settings.has("labels")) {
+                Entries labels = Values.textEntries(ComposeMerger.strings(settings, "labels"));
+                options.add("labels", labels, "labels", settings.keyRange("labels"));
+            }
+        });
+        volume.nested("tmpfs").ifPresent(settings -> {
+            BlockDraft options = mount.block("tmpfs", location).copy(settings, "size");
+            FileMountsConverter.copyMode(service, "volumes.tmpfs", settings, options);
+        });
     }
 
     private static void convertBindOptions(ComposeService service, Mapping settings, BlockDraft mount) {
         service.reportUnsupported("volumes.bind", settings, Map.of("selinux", RELABEL_UNSUPPORTED));
         if (settings.text("propagation").isPresent()) {
-            optionsBlock(mount, "bind", settings.range())
-                    .ifPresent(bind -> ComposeService.copyScalars(settings, bind, "propagation"));
+            mount.block("bind", settings.range()).copy(settings, "propagation");
         }
         String recursive = settings.text("recursive").orElse("enabled");
         SourceRange location = settings.keyRange("recursive");
         if (recursive.equals("disabled")) {
-            optionsBlock(mount, "bind", location)
-                    .ifPresent(bind -> bind.put("non_recursive", Values.bool(true), "recursive", location));
+            mount.block("bind", location).put("non_recursive", Values.bool(true), "recursive", location);
         } else if (!recursive.equals("enabled")) {
             service.reportUnsupported(
                     "volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", location);
@@ -133,19 +119,15 @@ final class VolumesConverter {
     }
 
     /** Starts a {@code mount} block for a key of the service. */
-    private static Optional<BlockDraft> addMount(
+    private static BlockDraft addMount(
             ComposeService service, String key, String type, String target, SourceRange location) {
         if (target.isEmpty()) {
             service.reportError(key, "A mount needs a target, the path in the container.", location);
         }
-        Optional<BlockDraft> mount = service.draft().block("mount", key, location);
-        mount.ifPresent(draft -> draft.put("type", Values.text(type), "type", location)
-                .put("target", Values.text(target), "target", location));
-        return mount;
-    }
-
-    private static Optional<BlockDraft> optionsBlock(BlockDraft mount, String name, SourceRange location) {
-        return mount.block(name, name, location);
+        return service.draft()
+                .block("mount", key, location)
+                .put("type", Values.text(type), location)
+                .put("target", Values.text(target), location);
     }
 
     private static void convertSource(
@@ -154,7 +136,7 @@ final class VolumesConverter {
             if (type.equals("bind") && !ShortVolume.isAbsolute(source)) {
                 reportLocalPath(service, source, location);
             }
-            mount.put("source", Values.text(source), "source", location);
+            mount.put("source", Values.text(source), location);
             return;
         }
         Optional<Mapping> declared = service.stack().findDefinition("volumes", source);
@@ -180,18 +162,17 @@ final class VolumesConverter {
 
     private static void convertNamedVolume(
             StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
-        mount.put("source", Values.text(stack.names().volumeName(key, declared)), "source", location);
+        mount.put("source", Values.text(stack.names().volumeName(key, declared)), location);
         if (StackNames.isExternal(declared)) {
             return;
         }
-        optionsBlock(mount, "volume", location).ifPresent(volume -> {
-            volume.put("labels", stack.names().labels(declared), "labels", declared.range());
-            ComposeService.copyScalars(declared, volume, "driver");
-            ComposeService.copyMap(declared, "driver_opts", "driver_opts", volume, "options");
-            if (declared.has("driver_opts") && declared.text("driver").isEmpty()) {
-                volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
-            }
-        });
+        BlockDraft volume = mount.block("volume", location);
+        volume.put("labels", stack.names().labels(declared), declared.range());
+        volume.copy(declared, "driver");
+        volume.copyMapAs("options", declared, "driver_opts", "driver_opts");
+        if (declared.has("driver_opts") && declared.text("driver").isEmpty()) {
+            volume.put("driver", Values.text("local"), declared.keyRange("driver_opts"));
+        }
     }
 
     /**
@@ -205,7 +186,8 @@ final class VolumesConverter {
         if (size.isPresent() && !service.draft().hasBlockWith("mount", "target", Values.text(SHARED_MEMORY))) {
             SourceRange location = service.location("shm_size");
             addMount(service, "shm_size", "tmpfs", SHARED_MEMORY, location)
-                    .ifPresent(mount -> putTmpfsOption(mount, "size", Values.text(size.get()), location));
+                    .block("tmpfs", location)
+                    .put("size", Values.text(size.get()), location);
         }
     }
 
@@ -214,14 +196,14 @@ final class VolumesConverter {
         String text = YamlNode.text(item).orElse("");
         int colon = text.indexOf(':');
         String target = colon < 0 ? text : text.substring(0, colon);
-        Optional<BlockDraft> mount = addMount(service, "tmpfs", "tmpfs", target, location);
+        BlockDraft mount = addMount(service, "tmpfs", "tmpfs", target, location);
         for (String option :
                 colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
             if (option.startsWith("size=")) {
-                mount.ifPresent(draft -> putTmpfsOption(draft, "size", Values.text(option.substring(5)), location));
+                mount.block("tmpfs", location).put("size", Values.text(option.substring(5)), location);
             } else if (option.startsWith("mode=")) {
                 Value mode = FileMountsConverter.toOctal(YamlNode.stringScalar(option.substring(5), location));
-                mount.ifPresent(draft -> putTmpfsOption(draft, "mode", mode, location));
+                mount.block("tmpfs", location).put("mode", mode, location);
             } else if (!TMPFS_DEFAULTS.contains(option)) {
                 service.reportUnsupported(
                         "tmpfs",
@@ -229,9 +211,5 @@ final class VolumesConverter {
                         location);
             }
         }
-    }
-
-    private static void putTmpfsOption(BlockDraft mount, String option, Value value, SourceRange location) {
-        mount.block("tmpfs", "tmpfs", location).ifPresent(tmpfs -> tmpfs.put(option, value, option, location));
     }
 }
