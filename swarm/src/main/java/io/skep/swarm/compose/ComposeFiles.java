@@ -109,9 +109,7 @@ public final class ComposeFiles {
 
     /** Loads the files that one {@code include} entry names. */
     private Mapping loadInclude(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
-        Mapping options = include instanceof Mapping mapping
-                ? mapping
-                : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());
+        Mapping options = YamlNode.longSyntax(include, "path");
         FilePaths resolver = new FilePaths(directory);
         List<String> paths =
                 options.texts("path").stream().map(resolver::rebase).toList();
@@ -204,11 +202,9 @@ public final class ComposeFiles {
             SourceRange location = service.keyRange(KEY);
             List<String> extendsChain = new ArrayList<>(chain);
             extendsChain.add(path + ": " + name);
-            Optional<String> basePath =
-                    base.get() instanceof Mapping reference ? reference.text("file") : Optional.empty();
-            String baseName = YamlNode.text(base.get())
-                    .or(() -> base.get() instanceof Mapping reference ? reference.text("service") : Optional.empty())
-                    .orElse("");
+            Mapping reference = YamlNode.longSyntax(base.get(), "service");
+            Optional<String> basePath = reference.text("file");
+            String baseName = reference.text("service").orElse("");
             Mapping overrides = service.without(KEY);
             if (extendsChain.contains(basePath.orElse(path) + ": " + baseName)) {
                 reader.diagnostics()

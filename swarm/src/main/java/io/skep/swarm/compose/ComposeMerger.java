@@ -1,6 +1,5 @@
 package io.skep.swarm.compose;
 
-import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,10 +91,8 @@ public final class ComposeMerger {
             case REPLACE -> after;
             case DICTIONARY -> mergeByDefaultRule(toDictionary(before), toDictionary(after), path);
             case NAMES -> mergeByDefaultRule(namesToMapping(before), namesToMapping(after), path);
-            case DEPENDENCIES ->
-                mergeByDefaultRule(
-                        namesToMapping(before, DEFAULT_DEPENDENCY), namesToMapping(after, DEFAULT_DEPENDENCY), path);
-            case MODELS -> mergeByDefaultRule(namesToMapping(before, Map.of()), namesToMapping(after, Map.of()), path);
+            case DEPENDENCIES -> mergeDefinitions(before, after, DEFAULT_DEPENDENCY, path);
+            case MODELS -> mergeDefinitions(before, after, Map.of(), path);
             case HOSTS -> mergeByDefaultRule(toHostList(before), toHostList(after), path);
             case TARGETS -> mergeByTarget(YamlNode.items(before), after, path);
             case DRIVER -> hasSameDriver(before, after) ? mergeByDefaultRule(before, after, path) : after;
@@ -165,32 +163,30 @@ public final class ComposeMerger {
 
     /** Converts a list of names to a mapping with null values. Returns other values unchanged. */
     static YamlNode namesToMapping(YamlNode value) {
+        return namesToMapping(value, name -> new Scalar("", ScalarKind.NULL, name.range()));
+    }
+
+    private static YamlNode namesToMapping(YamlNode value, UnaryOperator<YamlNode> valueOfName) {
         if (!(value instanceof Items list)) {
             return value;
         }
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         for (YamlNode item : list.items()) {
-            entries.put(
-                    YamlNode.text(item).orElse(""),
-                    new Entry(item.range(), new Scalar("", ScalarKind.NULL, item.range())));
+            entries.put(YamlNode.text(item).orElse(""), new Entry(item.range(), valueOfName.apply(item)));
         }
         return new Mapping(entries, list.range(), list.mergeTag());
     }
 
-    /** Converts a list of names to a mapping in which each name has these settings. Returns other values unchanged. */
-    private static YamlNode namesToMapping(YamlNode value, Map<String, String> settings) {
-        if (!(value instanceof Items list)) {
-            return value;
-        }
-        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-        for (YamlNode item : list.items()) {
-            SourceRange range = item.range();
-            SequencedMap<String, Entry> defaults = new LinkedHashMap<>();
-            settings.forEach((key, text) -> defaults.put(key, new Entry(range, YamlNode.stringScalar(text, range))));
-            entries.put(
-                    YamlNode.text(item).orElse(""), new Entry(range, new Mapping(defaults, range, item.mergeTag())));
-        }
-        return new Mapping(entries, list.range(), list.mergeTag());
+    /** Merges definitions by name. A name in a list stands for a definition with the given settings. */
+    private static YamlNode mergeDefinitions(
+            YamlNode before, YamlNode after, Map<String, String> settings, String path) {
+        UnaryOperator<YamlNode> definition = name -> {
+            SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+            settings.forEach((key, text) ->
+                    entries.put(key, new Entry(name.range(), YamlNode.stringScalar(text, name.range()))));
+            return new Mapping(entries, name.range(), name.mergeTag());
+        };
+        return mergeByDefaultRule(namesToMapping(before, definition), namesToMapping(after, definition), path);
     }
 
     /** Converts {@code extra_hosts} in either syntax to a list of {@code HOST:ADDRESS}. */

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /** Normalizes an interpolated Compose model: booleans and numbers get one spelling, and empty settings are removed. */
 public final class ComposeNormalizer {
@@ -87,12 +86,12 @@ public final class ComposeNormalizer {
     }
 
     public Mapping normalize(Mapping model) {
-        return mapValues(model, (key, section) -> key.startsWith("x-") ? section : normalizeNamed(section));
+        return model.mapValues((key, section) -> key.startsWith("x-") ? section : normalizeNamed(section));
     }
 
     private YamlNode normalizeNamed(YamlNode value) {
         return value instanceof Mapping definitions
-                ? mapValues(definitions, (_, definition) -> normalizeSetting("", definition))
+                ? definitions.mapValues((_, definition) -> normalizeSetting("", definition))
                 : value;
     }
 
@@ -115,13 +114,8 @@ public final class ComposeNormalizer {
         }
         return switch (value) {
             case Mapping mapping when NAMED_DEFINITION_KEYS.contains(key) -> normalizeNamed(mapping);
-            case Mapping mapping -> mapValues(withoutEmpty(mapping), this::normalizeSetting);
-            case Items list ->
-                new Items(
-                        list.items().stream()
-                                .map(item -> normalizeSetting(key, item))
-                                .toList(),
-                        list.range());
+            case Mapping mapping -> withoutEmpty(mapping).mapValues(this::normalizeSetting);
+            case Items list -> list.mapItems(item -> normalizeSetting(key, item));
             case Scalar scalar
             when BOOLEAN_KEYS.contains(key) && scalar.kind() == ScalarKind.TEXT -> toBoolean(key, scalar);
             // A file mode keeps its original text, which is needed later to warn about a mode that is written in
@@ -129,14 +123,6 @@ public final class ComposeNormalizer {
             case Scalar scalar ->
                 scalar.kind() == ScalarKind.NUMBER && !key.equals("mode") ? toDecimal(scalar) : scalar;
         };
-    }
-
-    private static Mapping mapValues(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
-        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-        mapping.entries()
-                .forEach((key, entry) ->
-                        entries.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
-        return new Mapping(entries, mapping.range());
     }
 
     private static Mapping withoutEmpty(Mapping mapping) {
@@ -156,7 +142,7 @@ public final class ComposeNormalizer {
 
     /** Compose passes on an unquoted number or date in its own spelling, so that {@code 1.10} arrives as {@code 1.1}. */
     private static Mapping withComposeTexts(Mapping dictionary) {
-        return mapValues(dictionary, (_, value) -> switch (value) {
+        return dictionary.mapValues((_, value) -> switch (value) {
             case Scalar scalar
             when scalar.kind() == ScalarKind.NUMBER ->
                 YamlNode.stringScalar(

@@ -6,7 +6,6 @@ import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -57,12 +56,10 @@ public final class FilePaths {
 
     /** Also expands the short forms of {@code build} and its {@code args}, so that files merge key by key. */
     private YamlNode rebaseBuild(YamlNode value) {
-        YamlNode expanded = YamlNode.text(value).isPresent()
-                ? new Mapping(Map.of("context", new Entry(value.range(), value)), value.range())
-                : value;
-        if (!(expanded instanceof Mapping build)) {
+        if (value instanceof Items || YamlNode.isNull(value)) {
             return value;
         }
+        Mapping build = YamlNode.longSyntax(value, "context");
         Mapping rebased =
                 build.text("context").filter(context -> context.contains("://")).isPresent()
                         ? build
@@ -87,14 +84,13 @@ public final class FilePaths {
 
     private YamlNode rebasePath(YamlNode value) {
         return value instanceof Scalar scalar && !YamlNode.isNull(scalar)
-                ? new Scalar(rebase(scalar.text()), scalar.kind(), scalar.range(), scalar.mergeTag())
+                ? scalar.withText(rebase(scalar.text()))
                 : value;
     }
 
     private YamlNode rebasePaths(YamlNode value) {
         return switch (value) {
-            case Items list ->
-                new Items(list.items().stream().map(this::rebasePaths).toList(), list.range(), list.mergeTag());
+            case Items list -> list.mapItems(this::rebasePaths);
             case Mapping mapping -> mapValue(mapping, "path", this::rebasePath);
             case Scalar scalar -> rebasePath(scalar);
         };
@@ -103,16 +99,11 @@ public final class FilePaths {
     /** Rebases the seccomp profile paths in {@code security_opt}. */
     private YamlNode rebaseSeccompProfile(YamlNode value) {
         if (value instanceof Items list) {
-            return new Items(
-                    list.items().stream().map(this::rebaseSeccompProfile).toList(), list.range(), list.mergeTag());
+            return list.mapItems(this::rebaseSeccompProfile);
         }
         SecurityOption option = SecurityOption.parse(YamlNode.text(value).orElse(""));
         return value instanceof Scalar scalar && option.isProfileFile()
-                ? new Scalar(
-                        option.formatWithValue(rebase(option.value())),
-                        scalar.kind(),
-                        scalar.range(),
-                        scalar.mergeTag())
+                ? scalar.withText(option.formatWithValue(rebase(option.value())))
                 : value;
     }
 }

@@ -138,7 +138,7 @@ record MergeDifferences(DeployDifferences differences) {
                 .items(key);
         Set<String> sources = new HashSet<>();
         for (YamlNode item : mergedItems) {
-            Optional<String> source = item instanceof Mapping mapping ? mapping.text("source") : YamlNode.text(item);
+            Optional<String> source = YamlNode.longSyntax(item, "source").text("source");
             if (source.isPresent() && !sources.add(source.get())) {
                 warn(
                         "skep mounts \"" + source.get() + "\" at each of its targets",

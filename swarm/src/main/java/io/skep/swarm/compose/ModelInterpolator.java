@@ -69,8 +69,7 @@ public final class ModelInterpolator {
     private YamlNode interpolateValue(YamlNode value) {
         return switch (value) {
             case Mapping mapping -> interpolate(mapping);
-            case Items list ->
-                new Items(list.items().stream().map(this::interpolateValue).toList(), list.range(), list.mergeTag());
+            case Items list -> list.mapItems(this::interpolateValue);
             case Scalar scalar ->
                 totalLength > Interpolation.MAX_TOTAL || scalar.text().indexOf('$') < 0
                         ? scalar
@@ -102,7 +101,7 @@ public final class ModelInterpolator {
                                 + " Write ${NAME} with braces, and avoid \"$\" in defaults and \"-\" in error messages.",
                         scalar.range());
             }
-            return new Scalar(expanded, scalar.kind(), scalar.range(), scalar.mergeTag());
+            return scalar.withText(expanded);
         } catch (Interpolation.InterpolationException e) {
             diagnostics.error("Invalid interpolation", e.detail(), scalar.range());
             return scalar;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * An immutable node of a Compose file with its source location. Mapping keys keep their order, and YAML merge keys are
@@ -135,12 +136,21 @@ public sealed interface YamlNode {
         public Items(List<YamlNode> items, SourceRange range) {
             this(items, range, MergeTag.NONE);
         }
+
+        /** Returns this list with each item changed. */
+        public Items mapItems(UnaryOperator<YamlNode> change) {
+            return new Items(items.stream().map(change).toList(), range, mergeTag);
+        }
     }
 
     /** A YAML scalar. Its text is as written, with quotes and escapes resolved. */
     record Scalar(String text, ScalarKind kind, SourceRange range, MergeTag mergeTag) implements YamlNode {
         public Scalar(String text, ScalarKind kind, SourceRange range) {
             this(text, kind, range, MergeTag.NONE);
+        }
+
+        public Scalar withText(String other) {
+            return new Scalar(other, kind, range, mergeTag);
         }
     }
 
@@ -169,5 +179,15 @@ public sealed interface YamlNode {
     /** Returns the strings of a sequence, or a scalar as a list of one. */
     static List<String> texts(YamlNode value) {
         return items(value).stream().flatMap(item -> text(item).stream()).toList();
+    }
+
+    /**
+     * Returns an entry in Compose's long syntax. The short syntax is the value of one of its keys, so
+     * {@code db_password} among a service's secrets means {@code source: db_password}.
+     */
+    static Mapping longSyntax(YamlNode value, String key) {
+        return value instanceof Mapping mapping
+                ? mapping
+                : new Mapping(Map.of(key, new Entry(value.range(), value)), value.range());
     }
 }

@@ -78,8 +78,9 @@ final class BuildConverter {
     private static Entries secrets(ComposeService service, Mapping build) {
         Map<String, Value> values = new TreeMap<>();
         for (YamlNode item : build.items("secrets")) {
-            String source = (item instanceof Mapping secret ? secret.text("source") : YamlNode.text(item)).orElse("");
-            String id = item instanceof Mapping secret ? secret.text("target").orElse(source) : source;
+            Mapping reference = YamlNode.longSyntax(item, "source");
+            String source = reference.text("source").orElse("");
+            String id = reference.text("target").orElse(source);
             Optional<Mapping> definition = service.stack()
                     .findDefinition("secrets", source)
                     .filter(secret -> secret.text("file").isPresent()

@@ -109,9 +109,7 @@ final class EnvironmentConverter {
     }
 
     private void addEnvFile(YamlNode file) {
-        Mapping options = file instanceof Mapping mapping
-                ? mapping
-                : new Mapping(Map.of("path", new YamlNode.Entry(file.range(), file)), file.range());
+        Mapping options = YamlNode.longSyntax(file, "path");
         SourceRange location = file.range();
         service.stack()
                 .reader()

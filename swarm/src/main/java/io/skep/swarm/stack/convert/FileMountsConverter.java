@@ -10,7 +10,6 @@ import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import io.skep.swarm.compose.yaml.YamlNumber;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.warning.StackWarnings;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,9 +27,7 @@ final class FileMountsConverter {
 
     private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
         for (YamlNode item : service.definition().items(section)) {
-            Mapping file = item instanceof Mapping mapping
-                    ? mapping
-                    : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
+            Mapping file = YamlNode.longSyntax(item, "source");
             SourceRange location = item.range();
             String source = file.text("source").orElse("");
             Optional<Value> reference = resolveReference(service, kind, source, location);

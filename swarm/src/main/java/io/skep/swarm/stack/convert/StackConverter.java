@@ -120,7 +120,7 @@ public record StackConverter(
 
     private static boolean usesSecret(Mapping user, String secret) {
         return user.items("secrets").stream()
-                .map(item -> item instanceof Mapping reference ? reference.text("source") : YamlNode.text(item))
+                .map(item -> YamlNode.longSyntax(item, "source").text("source"))
                 .anyMatch(Optional.of(secret)::equals);
     }
 
