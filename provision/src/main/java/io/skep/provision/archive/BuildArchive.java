@@ -19,14 +19,10 @@ import java.util.Optional;
  * @param rebuild whether to rebuild an existing archive that skep built
  */
 record BuildArchive(
-        Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step.Harmless {
+        Address address, Entries spec, @JsonProperty("anew") boolean rebuild)
+        implements Step.Harmless, Step.OnResource {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

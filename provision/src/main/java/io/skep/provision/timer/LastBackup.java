@@ -31,7 +31,8 @@ import java.util.Set;
  * @param required whether a failure stops the apply. That is so if the machine is deleted, because no old copy of the
  *     data stays then.
  */
-public record LastBackup(Address address, Address target, Entries spec, boolean required) implements Step {
+public record LastBackup(Address address, Address target, Entries spec, boolean required)
+        implements Step.Interruptible {
 
     /** The observed statuses of a volume whose data is on a host that responds. */
     private static final Set<Value> WITH_DATA =
@@ -67,11 +68,6 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
     @Override
     public String title() {
         return "Make a last backup of volume " + BackupSpec.of(spec).volume() + " on " + target.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

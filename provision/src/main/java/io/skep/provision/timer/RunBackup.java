@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param spec the spec of the backups, without its credentials
  * @param stamp a value unique to this backup; if it were reused, the host would return an earlier backup's result
  */
-public record RunBackup(Address address, Address target, Entries spec, String stamp) implements Step {
+public record RunBackup(Address address, Address target, Entries spec, String stamp) implements Step.Interruptible {
 
     static Command command(String timer, String... arguments) {
         return Command.mutating(
@@ -36,11 +36,6 @@ public record RunBackup(Address address, Address target, Entries spec, String st
     @Override
     public String title() {
         return "Back up volume " + BackupSpec.of(spec).volume() + " on " + target.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     /** With {@code stop}, the tasks that mount the volume stop while the backup reads its files. */

@@ -295,15 +295,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * Copies the images that a node is missing. The node also gets each earlier build that a
      * service still runs or would roll back to, if some engine still has that build.
      */
-    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost {
+    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost, Step.Interruptible {
         @Override
         public String title() {
             return "Copy images to " + address.label();
-        }
-
-        @Override
-        public boolean isInterruptible() {
-            return true;
         }
 
         /** The step also removes from the node the older builds that no service needs. */
@@ -350,15 +345,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     }
 
     /** Removes the topology's built images from a host that no longer runs any of them. */
-    record RemoveNodeImages(Address address) implements ClusterStep.OnHost {
+    record RemoveNodeImages(Address address) implements ClusterStep.OnHost, Step.Removal {
         @Override
         public String title() {
             return "Remove images from " + address.label();
-        }
-
-        @Override
-        public List<Effect> effects(PlanContext context) {
-            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

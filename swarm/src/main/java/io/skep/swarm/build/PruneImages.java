@@ -3,8 +3,7 @@ package io.skep.swarm.build;
 import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Reachability;
@@ -13,22 +12,16 @@ import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
-import java.util.List;
 
 /**
  * Removes the older builds of a service's image from the nodes. This step runs after the service's
  * rollout, because until then the swarm may still roll back to an older build.
  */
-public record PruneImages(Address address, Entries spec) implements ObjectStep {
+public record PruneImages(Address address, Entries spec) implements ObjectStep, Step.Removal {
 
     @Override
     public String title() {
         return "Prune old images of " + dockerName();
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.effect.Effect;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -10,18 +9,12 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
-import java.util.List;
 
 /** Removes every build of an image from its builder and from the nodes. */
-record RemoveImage(Address address, Entries spec) implements ClusterStep {
+record RemoveImage(Address address, Entries spec) implements ClusterStep, Step.Removal {
     @Override
     public String title() {
         return "Remove image " + address.dashedName();
-    }
-
-    @Override
-    public List<Effect> effects(PlanContext context) {
-        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

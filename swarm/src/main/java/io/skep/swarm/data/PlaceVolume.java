@@ -36,7 +36,7 @@ import java.util.SortedMap;
  * @param spec the fields of {@link Fields}, and after {@link #unlessBackedUp} also the spec of the
  *     volume's backups
  */
-public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
+public record PlaceVolume(Address address, Address host, Entries spec) implements Step.OnResource {
 
     /**
      * An extra key in the backup spec, set only if the plan could not read the repository. It lists
@@ -89,11 +89,6 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         VolumeAccess access = VolumeAccess.setBy(change);
         Entries fields = access.toEntries().with(EVEN_WITH_FILES, Values.bool(change instanceof Change.Update));
         return access.isSet() ? new PlaceVolume(address, host, spec.overlaidWith(fields)) : this;
-    }
-
-    @Override
-    public Address target() {
-        return address;
     }
 
     @Override

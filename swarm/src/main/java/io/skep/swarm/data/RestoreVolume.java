@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  *     volume that gets the data instead, which this class calls a <em>drill</em>.
  */
 public record RestoreVolume(Address address, Address host, Entries backup, String snapshot, String purpose)
-        implements Step {
+        implements Step.OnResource {
 
     /**
      * The purpose that restores only if no host has the data. The parentheses keep it from being a
@@ -65,11 +65,6 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
 
     /** An extra key in the backup spec, if it has a {@code load} command: the fields of a {@link LoadContainer}. */
     public static final String LOAD_CONTAINER = "load_container";
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

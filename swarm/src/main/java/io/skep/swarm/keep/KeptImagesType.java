@@ -11,7 +11,6 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.effect.Effect;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -219,15 +218,10 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
     }
 
     /** Removes all keepers from a host, after which its images can be pruned. */
-    record ReleaseImages(Address address) implements ClusterStep.OnHost {
+    record ReleaseImages(Address address) implements ClusterStep.OnHost, Step.Removal {
         @Override
         public String title() {
             return "Stop keeping images on " + address.label();
-        }
-
-        @Override
-        public List<Effect> effects(PlanContext context) {
-            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

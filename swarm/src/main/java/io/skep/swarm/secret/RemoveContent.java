@@ -2,6 +2,7 @@ package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.RequiresEffect;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
-public record RemoveContent(Address address) implements ObjectStep {
+public record RemoveContent(Address address) implements ObjectStep, Step.Interruptible {
 
     /**
      * How long to wait until the object is no longer in use. A service that was just updated to a new version may still
@@ -34,11 +35,6 @@ public record RemoveContent(Address address) implements ObjectStep {
     @Override
     public String title() {
         return "Remove " + address.kind() + " " + dockerName();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

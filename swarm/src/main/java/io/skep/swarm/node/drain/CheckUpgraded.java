@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -37,7 +38,7 @@ import java.util.Optional;
  *
  * @param observe how long to wait before checking a second time, such as {@code 10s}; empty to check only once
  */
-public record CheckUpgraded(Address address, String observe) implements ClusterStep {
+public record CheckUpgraded(Address address, String observe) implements ClusterStep, Step.Interruptible {
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
 
@@ -50,11 +51,6 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
     @Override
     public String title() {
         return "Check " + address.label() + " after its engine restart";
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
@@ -36,18 +37,13 @@ import java.util.TreeMap;
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  */
-public record DrainForUpgrade(Address address, String surge) implements ClusterStep {
+public record DrainForUpgrade(Address address, String surge) implements ClusterStep, Step.Interruptible {
     /** How many nodes pull one service's image in advance. A service with more tasks to move gets one node per task. */
     private static final int MAX_NODES_PER_SERVICE = 10;
 
     @Override
     public String title() {
         return "Drain " + address.label() + " before its engine restarts";
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

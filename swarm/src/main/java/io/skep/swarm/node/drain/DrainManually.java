@@ -5,6 +5,7 @@ import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.ConvergenceException;
@@ -39,7 +40,7 @@ public record DrainManually(
         Address address,
         String surge,
         @JsonProperty("homeless") String onUnschedulable,
-        String command) implements ClusterStep {
+        String command) implements ClusterStep, Step.Interruptible {
     public static final String DRAIN = "drain";
     public static final String STOP = "stop";
     public static final String RESTART = "restart";
@@ -57,11 +58,6 @@ public record DrainManually(
     @Override
     public String title() {
         return "Drain " + address.label();
-    }
-
-    @Override
-    public boolean isInterruptible() {
-        return true;
     }
 
     @Override

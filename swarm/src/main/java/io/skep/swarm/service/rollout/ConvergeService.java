@@ -31,7 +31,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
-public record ConvergeService(Address address, Entries spec) implements ObjectStep, Step.Harmless {
+public record ConvergeService(Address address, Entries spec) implements ObjectStep, Step.Harmless, Step.Interruptible {
 
     /** Any number of services may be converging, so their polls take turns instead of flooding the manager. */
     private static final Semaphore POLLS = new Semaphore(20, /* fair= */ true);
@@ -57,11 +57,6 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
 
     @Override
     public boolean isPassive() {
-        return true;
-    }
-
-    @Override
-    public boolean isInterruptible() {
         return true;
     }
 

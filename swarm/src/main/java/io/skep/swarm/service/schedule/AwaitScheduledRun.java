@@ -23,7 +23,8 @@ import java.util.Optional;
  *
  * @param spec holds only the service's {@code wait}
  */
-public record AwaitScheduledRun(Address address, Entries spec) implements ObjectStep, Step.Harmless {
+public record AwaitScheduledRun(Address address, Entries spec)
+        implements ObjectStep, Step.Harmless, Step.Interruptible {
 
     @Override
     public String title() {
@@ -32,11 +33,6 @@ public record AwaitScheduledRun(Address address, Entries spec) implements Object
 
     @Override
     public boolean isPassive() {
-        return true;
-    }
-
-    @Override
-    public boolean isInterruptible() {
         return true;
     }
 
