@@ -399,7 +399,8 @@ public final class EngineType
         if (!dependencyChange.address().kind().equals(ArchiveType.KIND)) {
             return List.of();
         }
-        return plannedSpec(dependencyChange)
+        return dependencyChange
+                .valuesAfter()
                 .flatMap(archive -> ArchiveSpec.of(archive).file().known())
                 .filter(EngineSpec.of(desired).preload().known()::contains)
                 .map(file -> new Difference(
@@ -419,15 +420,6 @@ public final class EngineType
     @Override
     public boolean waitsFor(Change dependencyChange) {
         return SettingKinds.of(dependencyChange.address()).isEmpty();
-    }
-
-    static Optional<Entries> plannedSpec(Change archive) {
-        return switch (archive) {
-            case Change.Create create -> Optional.of(create.after());
-            case Change.Update update -> Optional.of(update.after());
-            case Change.Replace replace -> Optional.of(replace.after());
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Optional.empty();
-        };
     }
 
     @Override

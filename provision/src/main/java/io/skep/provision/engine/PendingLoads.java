@@ -56,7 +56,7 @@ public record PendingLoads(List<Load> loads) {
             throws InterruptedException {
         Set<String> unbuilt = changes.stream()
                 .filter(change -> change.address().is(Kinds.ARCHIVE))
-                .flatMap(change -> EngineType.plannedSpec(change).stream())
+                .flatMap(change -> change.valuesAfter().stream())
                 .flatMap(spec -> ArchiveSpec.of(spec).file().known().stream())
                 .collect(Collectors.toSet());
         List<Change.Update> engines = new ArrayList<>();

@@ -303,7 +303,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public Entries plannedOutputs(Change change, Observed observed, String lineage) {
         ImageOutputs built = ImageOutputs.of(observed);
-        ImageSpec spec = ImageSpec.of(desiredSpec(change));
+        ImageSpec spec = ImageSpec.of(change.valuesAfter().orElse(Entries.NONE));
         boolean archivesKnown = change instanceof Change.Update update
                 ? update.differences().stream()
                         .noneMatch(difference -> difference.path().equals(ImageSchema.PRELOAD))
@@ -318,19 +318,10 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 name.<Value>map(known -> Values.text(known.text())).orElse(Value.NOTHING)));
     }
 
-    private static Entries desiredSpec(Change change) {
-        return switch (change) {
-            case Change.Create create -> create.after();
-            case Change.Update update -> update.after();
-            case Change.Replace replace -> replace.after();
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Entries.NONE;
-        };
-    }
-
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         return ARCHIVE
-                .read(desiredSpec(dependencyChange))
+                .read(dependencyChange.valuesAfter().orElse(Entries.NONE))
                 .file()
                 .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
                 .filter(ImageSpec.of(desired).preload().known()::contains)

@@ -53,12 +53,8 @@ public final class StandaloneCollisions implements PlanCheck {
             if (!change.address().is(Kinds.SERVICE)) {
                 return Optional.empty();
             }
-            return switch (change) {
-                case Change.Create create -> between(change.address(), Entries.NONE, create.after());
-                case Change.Update update -> between(change.address(), update.before(), update.after());
-                case Change.Replace replace -> between(change.address(), replace.before(), replace.after());
-                case Change.NoOp _, Change.Delete _, Change.Forget _ -> Optional.empty();
-            };
+            Entries before = change.valuesBefore().orElse(Entries.NONE);
+            return change.valuesAfter().flatMap(after -> between(change.address(), before, after));
         }
 
         private static Optional<NewUse> between(Address service, Entries before, Entries after) {

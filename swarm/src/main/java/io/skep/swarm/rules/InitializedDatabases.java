@@ -45,23 +45,16 @@ public final class InitializedDatabases implements PlanCheck {
     private record ChangedService(
             PlanContext context, Address address, ServiceSpec before, ServiceSpec after, List<Difference> differences) {
         static Optional<ChangedService> of(PlanContext context, Address address) {
-            return switch (context.change(address)) {
-                case Change.Update update ->
-                    Optional.of(new ChangedService(
-                            context,
-                            address,
-                            ServiceSpec.of(update.before()),
-                            ServiceSpec.of(update.after()),
-                            update.differences()));
-                case Change.Replace replace ->
-                    Optional.of(new ChangedService(
-                            context,
-                            address,
-                            ServiceSpec.of(replace.before()),
-                            ServiceSpec.of(replace.after()),
-                            replace.differences()));
-                case Change.Create _, Change.Delete _, Change.Forget _, Change.NoOp _ -> Optional.empty();
-            };
+            Change change = context.change(address);
+            if (change.valuesBefore().isEmpty() || change.valuesAfter().isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(new ChangedService(
+                    context,
+                    address,
+                    ServiceSpec.of(change.valuesBefore().get()),
+                    ServiceSpec.of(change.valuesAfter().get()),
+                    change.differences()));
         }
 
         Stream<Diagnostic> warnings() {

@@ -52,12 +52,10 @@ public final class PreloadsBeforeServices implements OrderRule {
     }
 
     private static boolean needsArchives(PlanContext context, Address service) {
-        return switch (context.change(service)) {
-            case Change.Create create -> mayBeInArchive(create.after());
-            case Change.Replace replace -> mayBeInArchive(replace.after());
-            case Change.Update update -> mayBeInArchive(update.after());
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
-        };
+        return context.change(service)
+                .valuesAfter()
+                .filter(PreloadsBeforeServices::mayBeInArchive)
+                .isPresent();
     }
 
     private static boolean mayBeInArchive(Entries service) {
