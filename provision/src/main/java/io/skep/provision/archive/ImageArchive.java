@@ -64,7 +64,7 @@ public record ImageArchive(List<Image> images) {
         String text = images.stream()
                 .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
                 .collect(Collectors.joining(", ", "[", "]"));
-        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
+        return Sha256.hex(text).substring(0, 12);
     }
 
     /** Writes a valid archive that contains no images, for use as a placeholder. */

@@ -9,7 +9,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.facts.TopologyFacts;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,17 +48,13 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
         return new FirewallStatus(result.stdout().lines().toList(), hostOutputs);
     }
 
-    static String digest(String content) {
-        return Sha256.hex(content.getBytes(StandardCharsets.UTF_8));
-    }
-
     boolean has(String flag) {
         return lines.contains(flag);
     }
 
     /** Returns whether the file {@code control}, {@code rules} or {@code members} has this content. */
     boolean hasFile(String name, String content) {
-        return has(name + " " + digest(content));
+        return has(name + " " + Sha256.hex(content));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.PortListener;
@@ -73,9 +74,9 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
         }
         String table = files.containsKey(TRIAL) ? "loaded\n" : files.containsKey(RULES) ? "loaded\nintact\n" : "";
         return "nft\ninstalled\nenabled\n" + table
-                + "control " + FirewallStatus.digest(FirewallScripts.CONTROL) + "\n"
-                + "rules " + FirewallStatus.digest(migrate(files.getOrDefault(RULES, ""))) + "\n"
-                + "members " + FirewallStatus.digest(files.getOrDefault(MEMBERS, "")) + "\n";
+                + "control " + Sha256.hex(FirewallScripts.CONTROL) + "\n"
+                + "rules " + Sha256.hex(migrate(files.getOrDefault(RULES, ""))) + "\n"
+                + "members " + Sha256.hex(files.getOrDefault(MEMBERS, "")) + "\n";
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.provision.timer;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -108,7 +109,7 @@ final class BackupScript {
         int settingsStart = file.indexOf(settings, resticStart);
         if (!file.startsWith(current.substring(0, resticStart))
                 || settingsStart < 0
-                || !EARLIER_RESTIC.contains(TimerCommands.digest(file.substring(resticStart, settingsStart)))) {
+                || !EARLIER_RESTIC.contains(Sha256.hex(file.substring(resticStart, settingsStart)))) {
             return false;
         }
         boolean isDrill = current.startsWith(DRILL, start);
@@ -116,9 +117,9 @@ final class BackupScript {
         String call = current.substring(start + (isDrill ? DRILL : BACKUP).length());
         if (code.endsWith(call)) {
             String functions = code.substring(0, code.length() - call.length());
-            return (isDrill ? EARLIER_DRILL : EARLIER_BACKUP).contains(TimerCommands.digest(functions));
+            return (isDrill ? EARLIER_DRILL : EARLIER_BACKUP).contains(Sha256.hex(functions));
         }
-        return !isDrill && TimerCommands.digest(code).equals(DIGEST_OF_0_4);
+        return !isDrill && Sha256.hex(code).equals(DIGEST_OF_0_4);
     }
 
     /** Returns whether a script of this or an earlier release fails once its series has ended, as since 0.6.0. */

@@ -42,10 +42,6 @@ record TimerCommands(String group) {
         return "/var/lib/skep/timers/" + name;
     }
 
-    static String digest(String text) {
-        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
-    }
-
     Installed read(ReadOnlyConnection connection, Address host) throws RemoteException, InterruptedException {
         Map<String, String> digests = new TreeMap<>();
         List<String> obstacles = new ArrayList<>();
@@ -75,7 +71,7 @@ record TimerCommands(String group) {
         }
         for (TimerScript script : scripts) {
             String file = TimerFile.render(script);
-            if (!digest(file).equals(installed.digests().get(script.name()))) {
+            if (!Sha256.hex(file).equals(installed.digests().get(script.name()))) {
                 connection.upload(file.getBytes(StandardCharsets.UTF_8), DIRECTORY + script.name(), "0700");
             }
         }
@@ -121,7 +117,7 @@ record TimerCommands(String group) {
         }
         String lines = names.stream()
                 .map(name -> (files.containsKey(UNITS + name + ".timer") ? "active " : "inactive ") + name + " "
-                        + digest(files.getOrDefault(DIRECTORY + name, "")) + "\n")
+                        + Sha256.hex(files.getOrDefault(DIRECTORY + name, "")) + "\n")
                 .collect(Collectors.joining());
         return Optional.of(new CommandResult(0, lines, ""))
                 .filter(_ -> command.line().equals(readCommand().line()));

@@ -1,5 +1,6 @@
 package io.skep.provision.timer;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.schedule.Cron;
 import io.skep.provision.engine.daemon.Rootless;
@@ -41,8 +42,7 @@ final class TimerFile {
     static boolean hasEarlierCode(String file, TimerScript script, String codeDigest) {
         List<String> settings = (header(script) + script.always()).lines().toList();
         String code = file.lines().filter(line -> !settings.contains(line)).collect(Collectors.joining("\n"));
-        return file.lines().toList().containsAll(settings)
-                && TimerCommands.digest(code).equals(codeDigest);
+        return file.lines().toList().containsAll(settings) && Sha256.hex(code).equals(codeDigest);
     }
 
     /**

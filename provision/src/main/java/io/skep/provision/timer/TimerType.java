@@ -3,6 +3,7 @@ package io.skep.provision.timer;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.ImpliedPackage;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -164,7 +165,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
         }
         Match match = Match.CURRENT;
         for (TimerScript script : scripts) {
-            if (!TimerCommands.digest(TimerFile.render(script)).equals(digests.get(script.name()))) {
+            if (!Sha256.hex(TimerFile.render(script)).equals(digests.get(script.name()))) {
                 String file = EngineFiles.readText(host, TimerCommands.DIRECTORY + script.name());
                 if (!isFromEarlierRelease(file, script)) {
                     return Match.NONE;

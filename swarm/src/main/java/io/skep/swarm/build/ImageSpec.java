@@ -20,7 +20,6 @@ import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,8 +105,7 @@ record ImageSpec(
      * BuildKit build.
      */
     static String withBuildKit(String digest) {
-        return Sha256.hex(("buildkit " + digest).getBytes(StandardCharsets.UTF_8))
-                .substring(0, digest.length());
+        return Sha256.hex("buildkit " + digest).substring(0, digest.length());
     }
 
     /** Describes what makes BuildKit necessary, if anything does. */
@@ -133,7 +131,7 @@ record ImageSpec(
     /** Returns a digest of the images in the archives, or an empty string if there are no archives. */
     static String digestOf(List<PreloadArchive> archives) {
         String manifests = archives.stream().map(PreloadArchive::manifest).collect(Collectors.joining());
-        return archives.isEmpty() ? "" : Sha256.hex(manifests.getBytes(StandardCharsets.UTF_8));
+        return archives.isEmpty() ? "" : Sha256.hex(manifests);
     }
 
     /**
@@ -161,8 +159,7 @@ record ImageSpec(
             args.known().forEach(inputs.addObject()::put);
         }
         keys(rawSecrets).forEach(inputs::add);
-        String tag = Sha256.hex(EngineJson.write(inputs).getBytes(StandardCharsets.UTF_8))
-                .substring(0, TAG_LENGTH);
+        String tag = Sha256.hex(EngineJson.write(inputs)).substring(0, TAG_LENGTH);
         return repository.map(prefix -> new ImageName(prefix + ":" + tag));
     }
 }

@@ -11,7 +11,6 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +42,7 @@ record ImageKeeper(ImageName reference, ImageView image) {
     /** The name depends on the image's ID too, because a tag can move. */
     String name() {
         String identity = reference.text() + " " + image.id().text();
-        return PREFIX + Sha256.hex(identity.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
+        return PREFIX + Sha256.hex(identity).substring(0, 12);
     }
 
     void createOn(EngineApi engine) throws RemoteException, InterruptedException {

@@ -11,7 +11,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectOutputs;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +62,7 @@ public final class SuccessorNames implements Forecast.Computed {
 
     /** The suffix follows from the old networks alone, so that the plan, the apply and every retry agree on it. */
     static String suffixed(Address network, List<String> deposedIds) {
-        String digest = Sha256.hex(String.join(",", new TreeSet<>(deposedIds)).getBytes(StandardCharsets.UTF_8));
+        String digest = Sha256.hex(String.join(",", new TreeSet<>(deposedIds)));
         return ObjectNames.dockerName(network) + "-" + digest.substring(0, SUFFIX_LENGTH);
     }
 

@@ -3,7 +3,6 @@ package io.skep.provision.ssh.config;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.ValuePrinter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Writes text so that OpenSSH reads it as one literal value. See ssh_config(5). */
@@ -21,7 +20,7 @@ public final class SshSyntax {
         String safe = name.replaceAll(UNSAFE_IN_ALIAS, "_");
         return safe.equals(name) && !name.isEmpty()
                 ? name
-                : safe + "-" + Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, 6);
+                : safe + "-" + Sha256.hex(name).substring(0, 6);
     }
 
     /** Returns the value, quoted if necessary. */

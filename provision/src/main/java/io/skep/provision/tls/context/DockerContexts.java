@@ -5,7 +5,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.provision.tls.PrivateFiles;
 import io.skep.provision.warning.EngineWarnings;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,6 +181,6 @@ public final class DockerContexts {
 
     /** Returns the directory name that the Docker CLI uses for a context. */
     private static String directoryName(String name) {
-        return Sha256.hex(name.getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(name);
     }
 }

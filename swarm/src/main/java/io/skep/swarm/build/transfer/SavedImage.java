@@ -263,7 +263,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
     }
 
     private static String digestOf(String document) {
-        return "sha256:" + Sha256.hex(document.getBytes(StandardCharsets.UTF_8));
+        return "sha256:" + Sha256.hex(document);
     }
 
     private static String blobPath(String digest) {

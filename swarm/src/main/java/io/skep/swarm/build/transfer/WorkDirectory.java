@@ -12,7 +12,6 @@ import io.skep.swarm.image.ImageName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,9 +33,7 @@ record WorkDirectory(EngineLocation location, Connection connection, Path local,
 
     static WorkDirectory create(ApplyContext context, EngineLocation location, String purpose, ImageName image)
             throws IOException, RemoteException, InterruptedException {
-        String name = purpose + "-"
-                + Sha256.hex(image.repository().getBytes(StandardCharsets.UTF_8))
-                        .substring(0, 12) + "-" + image.tag();
+        String name = purpose + "-" + Sha256.hex(image.repository()).substring(0, 12) + "-" + image.tag();
         Path local = context.dataDirectory().resolve("images").resolve(name).toAbsolutePath();
         LocalDirectory.deleteRecursively(local);
         Files.createDirectories(local.getParent());
@@ -86,7 +83,7 @@ record WorkDirectory(EngineLocation location, Connection connection, Path local,
         if (isLocal()) {
             return local.resolve(name);
         }
-        Path copy = local.resolve(Sha256.hex(name.getBytes(StandardCharsets.UTF_8)));
+        Path copy = local.resolve(Sha256.hex(name));
         if (!Files.exists(copy)) {
             String parts =
                     run("rm -f part.*; gzip -1 <\"$1\" | split -a 4 -b " + PART_SIZE + " - part.; ls part.*", name);
