@@ -6,7 +6,6 @@ import static io.skep.provision.setting.core.SettingKind.TEXT;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.provision.setting.core.AssumedSetting;
-import io.skep.provision.setting.core.ClaimedFile;
 import io.skep.provision.setting.core.FileOwner;
 import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.Setting;
@@ -32,7 +31,7 @@ record DownloadSetting(
         Optional<String> owner,
         Optional<String> group,
         Optional<String> mode)
-        implements Setting {
+        implements ClaimedFileSetting {
 
     /**
      * The block's definition. A download can take minutes, so it runs {@link Trait#DETACHED} from the SSH connection.
@@ -56,22 +55,8 @@ record DownloadSetting(
             .normalizedBy(FileOwner::normalize)
             .controlledBy("url");
 
-    private ClaimedFile file() {
-        return ClaimedFile.at(path.orElseThrow());
-    }
-
     private FileOwner ownership() {
         return new FileOwner(owner, group, mode);
-    }
-
-    /**
-     * Returns the name of the undo record in which the host keeps what was at a path before skep took the path over.
-     *
-     * @param claim the path of the file
-     */
-    @Override
-    public String record(String claim) {
-        return ClaimedFile.at(claim).record();
     }
 
     @Override
@@ -142,11 +127,6 @@ record DownloadSetting(
     @Override
     public List<String> needs() {
         return ownership().accounts();
-    }
-
-    @Override
-    public boolean provides(String thing) {
-        return FileSetting.providesPath(path, thing);
     }
 
     @Override

@@ -20,7 +20,6 @@ import io.skep.provision.setting.core.FileOwner;
 import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingChange;
-import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingIntent;
 import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingObservation;
@@ -41,7 +40,7 @@ public record FileSetting(
         Optional<String> mode,
         Optional<List<String>> validate,
         boolean createOnly)
-        implements Setting {
+        implements ClaimedFileSetting {
 
     /** The difference that shows what a file overwrites when its path changes. */
     public static final String CONTENT_AT_NEW_PATH = "content_at_new_path";
@@ -174,15 +173,6 @@ public record FileSetting(
         return new FileOwner(owner, group, mode);
     }
 
-    private ClaimedFile file() {
-        return ClaimedFile.at(path.orElseThrow());
-    }
-
-    @Override
-    public String record(String claim) {
-        return ClaimedFile.at(claim).record();
-    }
-
     /**
      * If the path is a unit's file, returns the record that a {@code unit} block would keep for it.
      */
@@ -262,24 +252,6 @@ public record FileSetting(
     @Override
     public List<String> needs() {
         return ownership().accounts();
-    }
-
-    @Override
-    public boolean provides(String thing) {
-        return providesPath(path, thing);
-    }
-
-    /** Returns whether a file at the path provides a thing: that very path, or the unit that the file defines. */
-    static boolean providesPath(Optional<String> path, String thing) {
-        String name = thing.substring(thing.indexOf(' ') + 1);
-        return path.filter(own -> own.equals(name) || (thing.startsWith("unit ") && definesUnit(own, name)))
-                .isPresent();
-    }
-
-    private static boolean definesUnit(String path, String unit) {
-        String fileName = path.substring(path.lastIndexOf('/') + 1);
-        return path.matches(".*/(systemd/system|init\\.d)/[^/]*")
-                && UnitSetting.defines(SettingControls.unit(fileName), unit);
     }
 
     @Override

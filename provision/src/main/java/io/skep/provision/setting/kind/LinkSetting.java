@@ -6,7 +6,6 @@ import static io.skep.provision.setting.core.SettingKind.TEXT;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.setting.core.ClaimedFile;
 import io.skep.provision.setting.core.FileOwner;
 import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.Setting;
@@ -19,7 +18,7 @@ import io.skep.provision.setting.core.SettingScript;
 import java.util.Optional;
 
 /** A symbolic link. */
-record LinkSetting(Optional<String> path, Optional<String> target) implements Setting {
+record LinkSetting(Optional<String> path, Optional<String> target) implements ClaimedFileSetting {
 
     static final SettingKind KIND = SettingKind.of(
             Kinds.LINK,
@@ -30,18 +29,9 @@ record LinkSetting(Optional<String> path, Optional<String> target) implements Se
                             .replacing(),
                     required("target", TEXT, "What it points to. A relative path starts in the link's directory.")));
 
-    private ClaimedFile file() {
-        return ClaimedFile.at(path.orElseThrow());
-    }
-
     private Optional<String> destination() {
         String directory = file().path().substring(0, file().path().lastIndexOf('/') + 1);
         return target.map(text -> text.startsWith("/") ? text : directory + text);
-    }
-
-    @Override
-    public String record(String claim) {
-        return ClaimedFile.at(claim).record();
     }
 
     @Override
@@ -78,11 +68,6 @@ record LinkSetting(Optional<String> path, Optional<String> target) implements Se
     @Override
     public void remove(SettingChange change) {
         file().remove(change, Optional.empty());
-    }
-
-    @Override
-    public boolean provides(String thing) {
-        return FileSetting.providesPath(path, thing);
     }
 
     @Override
