@@ -81,7 +81,7 @@ final class SocketDialer {
                         new ChannelInput(channel.getInputStream()),
                         outputOf(channel, link::isAlive),
                         () -> link.isAlive() && isOpen(channel),
-                        () -> closeInBackground(channel)));
+                        () -> SshLink.closeInBackground(channel)));
             } catch (OpenFailException e) {
                 throw e;
             } catch (SSHException e) {
@@ -153,17 +153,6 @@ final class SocketDialer {
 
     private static boolean isOpen(Channel channel) {
         return channel.isOpen() && !channel.isEOF();
-    }
-
-    /** Closing waits a round trip for the host's confirmation. */
-    private static void closeInBackground(Channel channel) {
-        Thread.ofVirtual().start(() -> {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", e);
-            }
-        });
     }
 
     /**

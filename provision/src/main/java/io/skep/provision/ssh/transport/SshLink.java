@@ -8,6 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.ConnectionException;
+import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.transport.TransportException;
 
@@ -68,7 +69,7 @@ public final class SshLink implements AutoCloseable {
             // A tunneled connection may find the outer connection closed in the middle of its last packet.
             LOG.log(System.Logger.Level.DEBUG, "failed to close a broken connection", e);
         }
-        channel.ifPresent(SshLink::closeQuietly);
+        channel.ifPresent(SshLink::closeInBackground);
     }
 
     private void keepAlive() {
@@ -92,17 +93,17 @@ public final class SshLink implements AutoCloseable {
 
     private void closeTransport() throws IOException {
         if (channel.isPresent()) {
-            closeQuietly(channel.get());
+            closeInBackground(channel.get());
         } else {
             client.getSocket().close();
         }
     }
 
     /**
-     * Closes the channel in the background, because the jump host confirms only after the target host has closed its
-     * side.
+     * Closes a channel without waiting for the peer's confirmation. That takes a round trip, and a jump host sends it
+     * only after the target host has closed its side.
      */
-    private static void closeQuietly(DirectConnection channel) {
+    public static void closeInBackground(Channel channel) {
         Thread.ofVirtual().start(() -> {
             try {
                 channel.close();
