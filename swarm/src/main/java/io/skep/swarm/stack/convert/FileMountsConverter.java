@@ -10,7 +10,6 @@ import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import io.skep.swarm.compose.yaml.YamlNumber;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.warning.StackWarnings;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,26 +27,17 @@ final class FileMountsConverter {
 
     private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
         for (YamlNode item : service.definition().items(section)) {
-            Mapping file = item instanceof Mapping mapping
-                    ? mapping
-                    : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
+            Mapping file = YamlNode.longSyntax(item, "source");
             SourceRange location = item.range();
             String source = file.text("source").orElse("");
             Optional<Value> reference = resolveReference(service, kind, source, location);
-            if (reference.isEmpty()) {
-                continue;
-            }
-            Optional<BlockDraft> block = service.draft().block(kind, section, location);
-            if (block.isPresent()) {
-                block.get()
-                        .put("source", reference.get(), "source", location)
-                        .put(
-                                "target",
-                                Values.text(file.text("target").orElse(defaultDirectory + source)),
-                                "target",
-                                location);
-                ComposeService.copyScalars(file, block.get(), "uid", "gid");
-                copyMode(service, section, file, block.get());
+            if (reference.isPresent()) {
+                BlockDraft block = service.draft()
+                        .block(kind, section, location)
+                        .put("source", reference.get(), location)
+                        .put("target", Values.text(file.text("target").orElse(defaultDirectory + source)), location)
+                        .copy(file, "uid", "gid");
+                copyMode(service, section, file, block);
             }
         }
     }
@@ -68,7 +58,7 @@ final class FileMountsConverter {
                             .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
                     mode.range());
         }
-        target.put("mode", toOctal(mode), "mode", mode.range());
+        target.put("mode", toOctal(mode), mode.range());
     }
 
     /**
