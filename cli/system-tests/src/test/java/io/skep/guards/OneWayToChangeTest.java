@@ -53,7 +53,7 @@ class OneWayToChangeTest {
                 "ApplyWorkflow",
                 "Rehearsal",
                 "TestRunExecutor",
-                "Teardown"),
+                "TestFileRunner"),
         /** No step runs without a context. */
         CREATE_A_CONTEXT(creates(ApplyContext.class), "StepRunner", "ApplyOperation"),
         /** {@code skep machine} keeps docker-machine's commands, and has no topology and no plan. */
