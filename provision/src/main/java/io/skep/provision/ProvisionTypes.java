@@ -1,8 +1,8 @@
 package io.skep.provision;
 
 import io.skep.plans.core.config.BlockType;
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
 import io.skep.provision.archive.ArchiveType;
@@ -43,9 +43,9 @@ import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.ClientType;
-import io.skep.provision.tls.EnginesBeforeClients;
-import io.skep.provision.tls.SigningKeyRule;
-import io.skep.provision.tls.TlsBlock;
+import io.skep.provision.tls.topology.EnginesBeforeClients;
+import io.skep.provision.tls.topology.SigningKeyRule;
+import io.skep.provision.tls.topology.TlsBlock;
 import io.skep.provision.wireguard.HandshakesLast;
 import io.skep.provision.wireguard.TunnelCheck;
 import io.skep.provision.wireguard.TunnelsAroundMembership;

@@ -1,7 +1,4 @@
-/**
- * The entry point of the swarm module, which manages a cluster through the Docker Engine API. The subpackages implement
- * nodes, networks, services and the rules that order their steps.
- */
+/** Manages a cluster through the Docker Engine API, with one package for each subject. */
 @NullMarked
 package io.skep.swarm;
 

@@ -3,7 +3,7 @@ package io.skep.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.order.NeedRule;
 import org.junit.jupiter.api.Test;
 

@@ -67,7 +67,7 @@ public record HostSpec(String driver, String name, Entries settings) {
     }
 
     /** Parses the output of {@link #toEntries}. */
-    static HostSpec of(Address address, Entries spec) {
+    public static HostSpec of(Address address, Entries spec) {
         Stored stored = Stored.of(spec);
         if (stored.driver().isEmpty()) {
             throw new IllegalArgumentException(address + " has no driver");
@@ -101,7 +101,7 @@ public record HostSpec(String driver, String name, Entries settings) {
     }
 
     /** Returns the settings without those that are sensitive or not known yet. */
-    Entries knownSettings() {
+    public Entries knownSettings() {
         TreeMap<String, Value> known = new TreeMap<>(settings.entries());
         known.values().removeIf(value -> OpaqueValues.containsUnknown(value) || OpaqueValues.containsSecret(value));
         return new Entries(known);
@@ -118,7 +118,7 @@ public record HostSpec(String driver, String name, Entries settings) {
      * Returns the spec in the form that the planner compares. Unset settings are omitted, because skep does not manage
      * them.
      */
-    Entries toEntries(boolean ready) {
+    public Entries toEntries(boolean ready) {
         Schema schema = Drivers.named(driver).settings();
         TreeMap<String, Value> machine = new TreeMap<>();
         TreeMap<String, Value> access = new TreeMap<>();

@@ -1,8 +1,8 @@
 package io.skep.drivers.rules;
 
 import io.skep.drivers.host.HostType;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.MaybeKnown;

@@ -2,8 +2,8 @@ package io.skep.drivers.rules;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.provider.object.WrittenFile;
 import io.skep.plans.resource.Address;

@@ -1,6 +1,6 @@
 package io.skep.drivers.rules;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Survey;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

@@ -6,7 +6,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.UserFiles;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;

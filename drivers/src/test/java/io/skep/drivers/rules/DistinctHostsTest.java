@@ -2,8 +2,8 @@ package io.skep.drivers.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.FakePlanContext;

@@ -1,9 +1,9 @@
 package io.skep.plans.hook;
 
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;

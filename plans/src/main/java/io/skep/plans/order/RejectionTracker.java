@@ -1,8 +1,8 @@
 package io.skep.plans.order;
 
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.survey.PlanRules;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;

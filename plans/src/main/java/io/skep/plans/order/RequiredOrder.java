@@ -1,7 +1,7 @@
 package io.skep.plans.order;
 
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.resource.Address;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.order.Handover;
 import io.skep.plans.resource.Address;

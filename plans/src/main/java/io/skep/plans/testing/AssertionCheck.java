@@ -1,6 +1,6 @@
 package io.skep.plans.testing;
 
-import io.skep.plans.core.config.eval.ExpressionSession;
+import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
 import io.skep.plans.hcl.eval.ExpressionPrinter;

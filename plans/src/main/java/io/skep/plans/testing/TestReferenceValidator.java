@@ -1,7 +1,7 @@
 package io.skep.plans.testing;
 
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;

@@ -1,6 +1,6 @@
 package io.skep.plans.fake;
 
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;

@@ -3,7 +3,7 @@ package io.skep.provision.audit;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.security.Hardening;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.skep.provision.bundle;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.image.BuiltImages;
 import io.skep.plans.resource.Address;

@@ -5,7 +5,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.tls.CertificateAuthority;
-import io.skep.provision.tls.TlsBlock;
+import io.skep.provision.tls.topology.TlsBlock;
 import java.util.Optional;
 import java.util.SortedMap;
 

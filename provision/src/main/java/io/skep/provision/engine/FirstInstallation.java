@@ -9,7 +9,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.provision.engine.daemon.EngineFiles;
-import io.skep.provision.engine.daemon.Leftovers;
+import io.skep.provision.engine.daemon.check.Leftovers;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;

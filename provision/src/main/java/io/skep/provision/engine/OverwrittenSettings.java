@@ -13,7 +13,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineFiles;
-import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.security.Hardening;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;

@@ -1,8 +1,8 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;

@@ -1,8 +1,8 @@
 package io.skep.provision.login;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;

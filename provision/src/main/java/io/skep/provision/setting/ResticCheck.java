@@ -1,8 +1,8 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.resource.Address;

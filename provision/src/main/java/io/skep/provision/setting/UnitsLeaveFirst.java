@@ -1,10 +1,10 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
-import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.setting.core.SettingControls;

@@ -2,8 +2,8 @@ package io.skep.provision.timer;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;

@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param rotation the value of {@code rotate.ca}. Changing it replaces the CA.
  * @param servers the value of {@code rotate.servers}. Changing it replaces every engine's key and certificate.
  */
-record AuthoritySpec(
+public record AuthoritySpec(
         @Default("ec") MaybeKnown<KeyType> keyType,
         @Default("87600h") MaybeKnown<Duration> valid,
         MaybeKnown<Duration> overlap,
@@ -35,17 +35,17 @@ record AuthoritySpec(
         @Default("") MaybeKnown<String> rotation,
         Value servers) {
 
-    static final String KEY_TYPE = "key_type";
-    static final String VALID = "valid";
-    static final String OVERLAP = "overlap";
-    static final String CA = "ca";
-    static final String KEY = "key";
+    public static final String KEY_TYPE = "key_type";
+    public static final String VALID = "valid";
+    public static final String OVERLAP = "overlap";
+    public static final String CA = "ca";
+    public static final String KEY = "key";
 
     /**
      * The attribute that triggers the replacement of a resource's own key and certificate. It holds {@code rotate.ca}
      * for the CA, {@code rotate.clients} for a client, and {@code rotate.servers} for an engine.
      */
-    static final String ROTATION = "rotation";
+    public static final String ROTATION = "rotation";
 
     /**
      * The name of two different attributes.
@@ -57,10 +57,10 @@ record AuthoritySpec(
      * <li>Inside the {@code ca} block, it holds the certificate itself, in PEM.
      * </ul>
      */
-    static final String CERTIFICATE = "certificate";
+    public static final String CERTIFICATE = "certificate";
 
     /** The attribute that holds the value of {@code rotate.servers}. Engines read it from the CA's spec. */
-    static final String SERVERS = "servers";
+    public static final String SERVERS = "servers";
 
     /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
     static final String CAN_SIGN = "signs";
@@ -95,12 +95,12 @@ record AuthoritySpec(
      * @param rawKey the private key as a value that is still marked sensitive. A refresh reports this form among the
      *     observed values, so that plans do not reveal the key.
      */
-    record CustomCa(
+    public record CustomCa(
             MaybeKnown<String> certificate,
             MaybeKnown<String> key,
             @Named(KEY) Value rawKey) {}
 
-    static AuthoritySpec of(Entries spec) {
+    public static AuthoritySpec of(Entries spec) {
         return READER.read(spec);
     }
 }

@@ -101,7 +101,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
     }
 
     /** Returns whether the CA can sign on this machine after the change is applied. */
-    static boolean canSignAfter(Observed observed, Change change) {
+    public static boolean canSignAfter(Observed observed, Change change) {
         // The key counts as present unless the refresh has found a CA that cannot sign.
         boolean hasKey = !(observed instanceof Observed.Present(Entries values, Entries _))
                 || !values.get(AuthoritySpec.CAN_SIGN).equals(Values.bool(false));

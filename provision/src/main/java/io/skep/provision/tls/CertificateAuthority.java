@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public record CertificateAuthority(
         CaCertificate root, List<CaCertificate> previous, Instant since, String rotation, String predecessorSerial) {
     /** The advice to show when the CA's key is on another machine. */
-    static final String MISSING_KEY_HINT =
+    public static final String MISSING_KEY_HINT =
             "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine"
                     + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
 

@@ -18,13 +18,14 @@ import java.util.TreeSet;
  * @param names the subject alternative names that the certificate must include
  * @param clientAuth whether the certificate must allow client authentication; if false, it must not
  */
-record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet<String> names, boolean clientAuth) {
+public record CertificateCheck(
+        List<X509Certificate> issuers, String keyType, SortedSet<String> names, boolean clientAuth) {
 
     /**
      * The status of a certificate that meets all requirements, and the desired value of every {@code certificate}
      * status attribute.
      */
-    static final String VALID = CertificateStatus.VALID.stored();
+    public static final String VALID = CertificateStatus.VALID.stored();
 
     private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 

@@ -35,7 +35,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
     public static final String CERTIFICATE = "certificate";
 
     /** The status of a valid certificate whose client trusts a different set of CAs. */
-    static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_SERVERS.stored();
+    public static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_SERVERS.stored();
 
     private static final Schema SCHEMA = Schema.of(
             optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  *
  * @param replaceKey whether to replace the private key too
  */
-record IssueClientCertificate(
+public record IssueClientCertificate(
         Address address, Entries spec, @JsonProperty("anew") boolean replaceKey)
         implements Step.Harmless, Step.OnResource {
 

@@ -22,7 +22,7 @@ public enum KeyType {
     RSA("rsa", "SHA256withRSA");
 
     /** The valid values of {@code key_type} in a topology. */
-    static final List<String> CONFIG_NAMES =
+    public static final List<String> CONFIG_NAMES =
             Arrays.stream(values()).map(type -> type.configName).toList();
 
     private final String configName;
@@ -34,7 +34,7 @@ public enum KeyType {
     }
 
     /** Returns the {@code key_type} value for a key, or the name of its algorithm if the type is not supported. */
-    static String configNameOf(PublicKey key) {
+    public static String configNameOf(PublicKey key) {
         return switch (key.getAlgorithm()) {
             case "EC" -> EC.configName;
             case "RSA" -> RSA.configName;

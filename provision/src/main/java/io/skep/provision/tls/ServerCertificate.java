@@ -24,7 +24,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     public static final String VALID = CertificateCheck.VALID;
 
     /** The status of a valid certificate whose engine trusts a different set of CAs. */
-    static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_CLIENTS.stored();
+    public static final String CA_BUNDLE_DIFFERS = CertificateStatus.TRUSTS_OTHER_CLIENTS.stored();
 
     /**
      * Returns the certificate's status: {@link #VALID} or a description of its problem.

@@ -2,7 +2,7 @@ package io.skep.provision.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.security.Hardening;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.security.Hardening;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

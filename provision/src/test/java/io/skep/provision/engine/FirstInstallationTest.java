@@ -7,7 +7,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.provision.engine.daemon.Leftovers;
+import io.skep.provision.engine.daemon.check.Leftovers;
 import io.skep.provision.engine.installer.debian.DebianPackages;
 import io.skep.provision.warning.EngineWarnings;
 import java.io.IOException;

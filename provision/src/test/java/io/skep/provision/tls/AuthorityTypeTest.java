@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.tls.AuthorityType.ObservedAuthority;
+import io.skep.provision.tls.topology.TlsBlock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHostContext;
+import io.skep.provision.tls.topology.TlsBlock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

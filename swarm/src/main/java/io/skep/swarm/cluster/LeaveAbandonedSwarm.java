@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.node.model.NodeIdentity;
 import java.util.List;
 import java.util.Optional;
 

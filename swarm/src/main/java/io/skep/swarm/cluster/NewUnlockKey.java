@@ -1,11 +1,13 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.settings.Rotation;
+import io.skep.swarm.manager.settings.SwarmSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;

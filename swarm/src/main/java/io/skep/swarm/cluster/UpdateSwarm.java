@@ -10,6 +10,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.settings.Rotation;
+import io.skep.swarm.manager.settings.SwarmSpec;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,7 +1,4 @@
-/**
- * The {@code swarm} resource: its schema and validation, initialization on the first manager, settings, certificate
- * authority and credential rotation.
- */
+/** The swarm as a whole: its resource, its initialization, its certificate authority and its preflight checks. */
 @NullMarked
 package io.skep.swarm.cluster;
 

@@ -1,8 +1,8 @@
 package io.skep.swarm.fake;
 
 import io.skep.plans.remote.CommandResult;
-import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.ObservedValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.ServiceMode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.placement.TaskClaim;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.network.GatewayBridge;
+import io.skep.swarm.network.host.GatewayBridge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

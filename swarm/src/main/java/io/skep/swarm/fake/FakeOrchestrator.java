@@ -1,8 +1,8 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.ServiceMode;
-import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.ServiceMode;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
 import io.skep.plans.hcl.net.Cidr;
-import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.engineapi.document.ServiceMode;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.document.TaskTemplate;
+import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

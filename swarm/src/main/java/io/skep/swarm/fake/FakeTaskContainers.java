@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.document.PortConfig;
-import io.skep.swarm.document.ServiceMode;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.PortConfig;
+import io.skep.swarm.engineapi.document.ServiceMode;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.Placement.Obstacle;

@@ -1,7 +1,7 @@
 package io.skep.swarm.image;
 
 import io.skep.plans.apply.RegistryCredentials;
-import io.skep.plans.core.model.CredentialStore;
+import io.skep.plans.core.model.secret.CredentialStore;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;

@@ -1,9 +1,9 @@
 package io.skep.swarm.image;
 
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.document.ObservedValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

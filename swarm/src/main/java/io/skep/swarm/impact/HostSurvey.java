@@ -13,7 +13,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Lists the containers and volumes on the hosts that a plan interrupts, and works out each one's {@link HostImpact}.
  */
-final class HostSurvey {
+public final class HostSurvey {
 
     private static final String LIVE_RESTORE = "live-restore";
 
@@ -40,7 +40,7 @@ final class HostSurvey {
     }
 
     /** Returns the hosts whose engines the refresh has found, whether or not a partial plan covers them. */
-    static List<Address> withEngines(ReadContext context, List<Change> changes) {
+    public static List<Address> withEngines(ReadContext context, List<Change> changes) {
         return Stream.concat(changes.stream().map(Change::address), context.outputs(Kinds.ENGINE).keySet().stream())
                 .filter(address -> address.is(Kinds.ENGINE) && context.observed(address) instanceof Observed.Present)
                 .map(Address::host)

@@ -1,8 +1,8 @@
 package io.skep.swarm.impact;
 
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;

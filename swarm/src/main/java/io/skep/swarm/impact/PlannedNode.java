@@ -15,10 +15,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
-import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -215,7 +215,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
      * Returns whether the node may be given a task at some moment of the apply. Its role, labels and engine labels
      * change one after the other, so each constraint may be satisfied by either state.
      */
-    boolean mayReceive(Placement placement) {
+    public boolean mayReceive(Placement placement) {
         Placement unconstrained = placement.retaining(_ -> false);
         return states().anyMatch(node -> node.mayBe("active"))
                 && states().anyMatch(node -> unconstrained.capacityOf(node) > 0)

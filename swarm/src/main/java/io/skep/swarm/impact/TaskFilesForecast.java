@@ -9,10 +9,10 @@ import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.ServiceUpdate;
+import io.skep.swarm.service.mount.TaskFiles;
 import io.skep.swarm.service.spec.ServiceSpec;
-import io.skep.swarm.volume.TaskFiles;
 import java.util.List;
 import java.util.Optional;
 

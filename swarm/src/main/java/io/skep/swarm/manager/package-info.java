@@ -1,4 +1,4 @@
-/** Finds a manager that responds, and reads each host's swarm membership. */
+/** Finds a manager that responds, and has the records through which all subjects read nodes and the swarm. */
 @NullMarked
 package io.skep.swarm.manager;
 

@@ -7,8 +7,8 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.engineapi.document.DocumentWriter;
+import io.skep.swarm.engineapi.document.ObservedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param auxAddresses reserved addresses by name. Engines store them, but swarms do not.
  */
-record AddressPool(
+public record AddressPool(
         MaybeKnown<String> subnet,
         MaybeKnown<String> gateway,
         MaybeKnown<String> ipRange,
@@ -35,7 +35,7 @@ record AddressPool(
     private static final SpecReader<AddressPool> READER = SpecReader.of(AddressPool.class);
 
     /** Returns all pools of a spec, in either notation. The list is empty if the swarm allocates the subnet. */
-    static List<AddressPool> of(Entries spec) {
+    public static List<AddressPool> of(Entries spec) {
         List<Entries> blocks = NetworkSpec.of(spec).poolBlocks();
         if (!blocks.isEmpty()) {
             return blocks.stream().map(READER::read).toList();
@@ -46,11 +46,11 @@ record AddressPool(
     }
 
     /** Returns the subnets of the pools, skipping those that are unknown or invalid. */
-    static List<Cidr> subnets(List<AddressPool> pools) {
+    public static List<Cidr> subnets(List<AddressPool> pools) {
         return pools.stream().flatMap(pool -> pool.cidr().stream()).toList();
     }
 
-    Optional<Cidr> cidr() {
+    public Optional<Cidr> cidr() {
         return subnet.known().flatMap(Cidr::parse);
     }
 

@@ -13,7 +13,7 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import java.util.List;
 
 /**

@@ -20,12 +20,12 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectOutputs;
-import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.document.ClusterBlock;
+import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  * networks refer to with {@code config_from}. If it is changed outside skep on one host, it is recreated on that host.
  */
 public final class ConfigNetworkType implements ResourceType, Rehearsable {
-    static final String KIND = Kinds.CONFIG_NETWORK;
+    public static final String KIND = Kinds.CONFIG_NETWORK;
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {

@@ -6,7 +6,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.engineapi.document.ClusterBlock;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * Validates the rules for {@code network} and {@code config_network} blocks that a schema cannot express, such as that
  * addresses are well-formed and consistent with each other.
  */
-final class NetworkValidator implements Consumer<EvaluatedBlock> {
+public final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
-    static final String MTU_OPTION = "com.docker.network.driver.mtu";
+    public static final String MTU_OPTION = "com.docker.network.driver.mtu";
     /**
      * The settings that a swarm discards for a node-local driver, and that belong in a config
      * network instead.

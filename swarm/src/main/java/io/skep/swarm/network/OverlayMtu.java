@@ -6,9 +6,9 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.network.HostLinks;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.SwarmView;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.Managers;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -86,7 +86,7 @@ public final class OverlayMtu {
     }
 
     /** Writes an MTU that is below the usual into a request that creates a network. */
-    static ObjectNode limit(ObjectNode request, int mtu) {
+    public static ObjectNode limit(ObjectNode request, int mtu) {
         if (mtu < USUAL_MTU) {
             request.withObjectProperty("Options").put(NetworkValidator.MTU_OPTION, Integer.toString(mtu));
         }

@@ -5,8 +5,8 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectOutputs;
-import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.ObjectStep;
 import java.util.List;
 
 /**

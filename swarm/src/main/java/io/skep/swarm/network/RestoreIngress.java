@@ -6,7 +6,7 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.manager.Managers;
 import java.util.List;
 

@@ -9,8 +9,8 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class SuccessorNames implements Forecast.Computed {
     }
 
     /** Returns the name of the network that a plan creates in place of this one. */
-    static String afterReplacement(PlanContext context, Address network) {
+    public static String afterReplacement(PlanContext context, Address network) {
         boolean currentStays =
                 context.change(network) instanceof Change.Replace replace && replace.createBeforeDestroy();
         List<ObjectOutputs> deposed = context.addresses(Kinds.NETWORK).stream()

@@ -4,11 +4,11 @@ import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectOutputs;
-import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.document.SwarmObject;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.SwarmObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
     static final Set<String> NODE_LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
 
     /** The option that names a bridge network's interface. */
-    static final String DEVICE_OPTION = "com.docker.network.bridge.name";
+    public static final String DEVICE_OPTION = "com.docker.network.bridge.name";
 
     private static final ApiPath ALL = ApiPath.to("/networks");
 
@@ -66,7 +66,8 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
     }
 
     /** Returns the engine's local network with exactly this name. */
-    static Optional<SwarmNetwork> local(EngineReader engine, String name) throws RemoteException, InterruptedException {
+    public static Optional<SwarmNetwork> local(EngineReader engine, String name)
+            throws RemoteException, InterruptedException {
         return engine.find(ApiPath.to("/networks", name).with("scope", "local"))
                 .map(SwarmNetwork::new)
                 .filter(network -> network.name().equals(name));
@@ -80,7 +81,8 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
      * with one of the {@link #NODE_LOCAL_DRIVERS}, the engine shows this node's own instance, which exists only while
      * the node runs a task on it.
      */
-    static Optional<SwarmNetwork> find(EngineReader engine, String id) throws RemoteException, InterruptedException {
+    public static Optional<SwarmNetwork> find(EngineReader engine, String id)
+            throws RemoteException, InterruptedException {
         Optional<SwarmNetwork> inspected = engine.find(ApiPath.to("/networks", id))
                 .map(SwarmNetwork::new)
                 .filter(network -> !network.isNodeLocal());
@@ -91,7 +93,7 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                         .findFirst();
     }
 
-    static Optional<SwarmNetwork> ingress(EngineReader manager) throws RemoteException, InterruptedException {
+    public static Optional<SwarmNetwork> ingress(EngineReader manager) throws RemoteException, InterruptedException {
         return list(manager).stream()
                 .filter(network -> network.isSwarmScoped() && network.isIngress())
                 .findFirst();
@@ -122,7 +124,7 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
         return cannotBeLabeled() ? outputs().with(OwnerLabels.IMPORTED, Values.bool(true)) : outputs();
     }
 
-    ApiPath apiPath() {
+    public ApiPath apiPath() {
         return ApiPath.to("/networks", id());
     }
 
@@ -142,23 +144,23 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                 .toList();
     }
 
-    Stream<Cidr> ipv4Subnets() {
+    public Stream<Cidr> ipv4Subnets() {
         return subnets().stream().flatMap(subnet -> Cidr.parseIpv4(subnet).stream());
     }
 
     /** Returns the IP addresses of the nodes on this network, as far as the inspected engine has heard of them. */
-    Set<String> peerAddresses() {
+    public Set<String> peerAddresses() {
         return json.path("Peers")
                 .valueStream()
                 .map(peer -> peer.path("IP").asString(""))
                 .collect(Collectors.toSet());
     }
 
-    boolean isOverlay() {
+    public boolean isOverlay() {
         return isSwarmScoped() && json.path("Driver").asString("").equals("overlay");
     }
 
-    Optional<Integer> mtu() {
+    public Optional<Integer> mtu() {
         return OverlayMtu.parse(json.path("Options").path(NetworkValidator.MTU_OPTION));
     }
 

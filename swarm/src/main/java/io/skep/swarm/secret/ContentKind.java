@@ -6,10 +6,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;

@@ -10,12 +10,12 @@ import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectStep;
-import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.grace.GracePeriods;
+import io.skep.swarm.engineapi.document.ObjectStep;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.warning.SpellingWarnings;
-import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.engineapi.document.ClusterBlock;
 import io.skep.swarm.service.placement.Constraint;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.skep.swarm.stack;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -12,8 +12,8 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
-import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;

@@ -1,6 +1,4 @@
-/**
- * Cluster volumes: storage that a CSI plugin creates once for the whole swarm and that follows the tasks that use it.
- */
+/** The {@code volume} resource type: plans and checks volumes that are declared on a host, and cluster volumes. */
 @NullMarked
 package io.skep.swarm.volume;
 

@@ -11,6 +11,8 @@ import io.skep.swarm.Fleet;
 import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.settings.SwarmSetting;
+import io.skep.swarm.manager.settings.SwarmSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;

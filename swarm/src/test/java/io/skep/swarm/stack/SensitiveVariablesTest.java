@@ -2,7 +2,7 @@ package io.skep.swarm.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;

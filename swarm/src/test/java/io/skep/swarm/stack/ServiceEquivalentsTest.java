@@ -6,7 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OneShot;
+import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.warning.StackWarnings;

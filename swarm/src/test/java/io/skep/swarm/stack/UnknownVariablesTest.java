@@ -3,7 +3,7 @@ package io.skep.swarm.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;

@@ -19,6 +19,8 @@ import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.SwarmVolume;
+import io.skep.swarm.service.mount.VolumeSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.skep.cli.takeover.SwarmFiles;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.engineapi.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.skep.cli.operation;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.plans.core.model.ResourceState;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;

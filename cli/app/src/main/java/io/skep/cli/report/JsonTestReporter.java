@@ -3,7 +3,7 @@ package io.skep.cli.report;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.testrunner.TestEvent;
-import io.skep.cli.view.plan.PlanJson;
+import io.skep.cli.view.plan.json.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;

@@ -2,7 +2,7 @@ package io.skep.cli.report;
 
 import io.skep.cli.rehearsal.Rehearsal;
 import io.skep.cli.view.message.HostMessages;
-import io.skep.cli.view.plan.PlanSummary;
+import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.warning.RemainingWork;
 import io.skep.cli.warning.WarningSelection;

@@ -17,7 +17,7 @@ import io.skep.cli.warning.WarningSelection;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;

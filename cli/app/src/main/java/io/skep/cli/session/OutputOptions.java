@@ -1,6 +1,6 @@
 package io.skep.cli.session;
 
-import io.skep.cli.view.plan.PlanDetail;
+import io.skep.cli.view.plan.summary.PlanDetail;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

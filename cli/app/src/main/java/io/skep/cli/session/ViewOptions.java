@@ -1,6 +1,6 @@
 package io.skep.cli.session;
 
-import io.skep.cli.view.plan.PlanDetail;
+import io.skep.cli.view.plan.summary.PlanDetail;
 import io.skep.plans.failure.UserError;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;

@@ -6,7 +6,7 @@ import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.HostLatency;
 import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.SwarmPort;
-import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.cluster.legacy.LegacyStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,8 +3,8 @@ package io.skep.cli.view;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.legacy.LegacyInfo;
-import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.cluster.legacy.LegacyInfo;
+import io.skep.swarm.cluster.legacy.LegacyStatus;
 import java.util.List;
 
 /**

@@ -12,10 +12,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.service.schedule.ScheduledJob;
-import io.skep.swarm.status.NodeStatus;
-import io.skep.swarm.status.ServiceStatus;
-import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.health.NodeStatus;
+import io.skep.swarm.health.ServiceStatus;
+import io.skep.swarm.health.SwarmStatus;
+import io.skep.swarm.service.rollout.ScheduledJob;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.terminal.TextSanitizer;
-import io.skep.swarm.task.TaskInfo;
+import io.skep.swarm.service.task.TaskInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

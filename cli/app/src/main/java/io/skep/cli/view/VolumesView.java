@@ -11,7 +11,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.data.OldCopy;
+import io.skep.swarm.volume.copy.OldCopy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

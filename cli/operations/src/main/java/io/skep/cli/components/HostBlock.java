@@ -17,7 +17,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.firewall.FirewallBlock;
-import io.skep.swarm.legacy.LegacyType;
+import io.skep.swarm.cluster.legacy.LegacyType;
 import io.skep.swarm.node.NodeType;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,14 +12,14 @@ import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.timer.TimerType;
 import io.skep.provision.wireguard.TunnelResources;
-import io.skep.swarm.build.ImagePlacement;
 import io.skep.swarm.cluster.SwarmBlock;
-import io.skep.swarm.data.topology.DeclaredVolumes;
-import io.skep.swarm.keep.KeptImagesType;
+import io.skep.swarm.cluster.SwarmOfNodes;
 import io.skep.swarm.network.ConfigNetworks;
-import io.skep.swarm.node.SwarmOfNodes;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
+import io.skep.swarm.service.image.ImagePlacement;
+import io.skep.swarm.service.image.KeptImagesType;
+import io.skep.swarm.volume.DeclaredVolumes;
 import java.util.List;
 
 /** Everything that skep adds to a topology, in the order in which it is added. Each entry sees what those before it added. */

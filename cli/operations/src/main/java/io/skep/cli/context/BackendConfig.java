@@ -23,7 +23,7 @@ import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
-import io.skep.provision.tls.TopologyKeyUsage;
+import io.skep.provision.tls.topology.TopologyKeyUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

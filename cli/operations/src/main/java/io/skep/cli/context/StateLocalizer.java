@@ -2,7 +2,7 @@ package io.skep.cli.context;
 
 import io.skep.cli.warning.WarningLine;
 import io.skep.drivers.host.HostPaths;
-import io.skep.drivers.host.MissingKeyCheck;
+import io.skep.drivers.rules.MissingKeyCheck;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.model.Change;

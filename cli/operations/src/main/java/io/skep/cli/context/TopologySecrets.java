@@ -1,9 +1,9 @@
 package io.skep.cli.context;
 
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ClearSecrets;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Redactor;

@@ -5,7 +5,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.document.ErrorText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

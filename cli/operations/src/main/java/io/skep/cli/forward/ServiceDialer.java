@@ -10,7 +10,7 @@ import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.task.ContainerNetwork;
+import io.skep.swarm.service.task.ContainerNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

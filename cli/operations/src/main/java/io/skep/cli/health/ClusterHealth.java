@@ -2,7 +2,7 @@ package io.skep.cli.health;
 
 import io.skep.plans.core.store.LockHolder;
 import io.skep.provision.problem.Problem;
-import io.skep.swarm.status.NodeStatus;
+import io.skep.swarm.health.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

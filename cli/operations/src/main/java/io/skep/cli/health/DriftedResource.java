@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

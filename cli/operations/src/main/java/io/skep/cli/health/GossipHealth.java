@@ -9,7 +9,7 @@ import io.skep.provision.problem.Problem;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
-import io.skep.swarm.network.GossipPeers;
+import io.skep.swarm.network.host.GossipPeers;
 import io.skep.swarm.node.membership.FenceNode;
 import java.util.ArrayList;
 import java.util.List;

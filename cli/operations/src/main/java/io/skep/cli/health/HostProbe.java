@@ -11,10 +11,10 @@ import io.skep.plans.resource.Kinds;
 import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.HostDisks;
 import io.skep.provision.problem.Problem;
-import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.cluster.legacy.LegacyStatus;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.util.List;
 import java.util.Optional;
 

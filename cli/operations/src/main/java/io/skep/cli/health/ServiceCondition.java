@@ -2,10 +2,10 @@ package io.skep.cli.health;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.provision.problem.Problem;
+import io.skep.swarm.health.ServiceStatus;
+import io.skep.swarm.health.TaskFailures;
 import io.skep.swarm.image.ImageName;
-import io.skep.swarm.service.schedule.ScheduledJob;
-import io.skep.swarm.status.ServiceStatus;
-import io.skep.swarm.status.TaskFailures;
+import io.skep.swarm.service.rollout.ScheduledJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

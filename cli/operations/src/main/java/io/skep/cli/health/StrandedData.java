@@ -6,9 +6,9 @@ import io.skep.plans.failure.NextStep;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
-import io.skep.swarm.data.OldCopy;
-import io.skep.swarm.data.StrandedCopies;
-import io.skep.swarm.data.StrandedCopies.OnHost;
+import io.skep.swarm.volume.StrandedCopies;
+import io.skep.swarm.volume.StrandedCopies.OnHost;
+import io.skep.swarm.volume.copy.OldCopy;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.skep.cli.impact;
 
 import io.skep.cli.impact.PlanImpact.Drain;
 import io.skep.plans.core.plan.PlanIndex;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;

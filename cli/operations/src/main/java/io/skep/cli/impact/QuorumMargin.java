@@ -3,7 +3,7 @@ package io.skep.cli.impact;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.PlanIndex;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;

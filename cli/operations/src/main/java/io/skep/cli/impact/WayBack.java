@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.timer.NewestBackups;
 import io.skep.provision.timer.NewestBackups.NewestBackup;
-import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -2,8 +2,8 @@ package io.skep.cli.preload;
 
 import io.skep.cli.preload.PlatformSurvey.Mismatch;
 import io.skep.cli.preload.PlatformSurvey.Mismatches;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;

@@ -1,11 +1,11 @@
 package io.skep.cli.readback;
 
 import io.skep.plans.core.model.Step;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

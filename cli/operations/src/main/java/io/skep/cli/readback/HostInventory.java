@@ -8,7 +8,7 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.impact.HostContents;
-import io.skep.swarm.manager.EngineStart;
+import io.skep.swarm.node.model.EngineStart;
 import java.util.Optional;
 
 /**

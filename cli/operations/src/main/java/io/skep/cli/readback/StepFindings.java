@@ -1,7 +1,7 @@
 package io.skep.cli.readback;
 
 import io.skep.plans.core.apply.ReadBack;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
 import io.skep.plans.core.state.RunFinding.Thing;

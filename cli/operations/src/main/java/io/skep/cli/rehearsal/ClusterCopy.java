@@ -14,7 +14,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.core.model.CredentialStore;
+import io.skep.plans.core.model.secret.CredentialStore;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;

@@ -1,7 +1,7 @@
 package io.skep.cli.rehearsal;
 
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;

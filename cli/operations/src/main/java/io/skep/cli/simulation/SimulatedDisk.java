@@ -1,6 +1,6 @@
 package io.skep.cli.simulation;
 
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

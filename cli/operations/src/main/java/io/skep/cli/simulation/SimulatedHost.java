@@ -5,7 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.volume.SimulatedTaskFiles;
+import io.skep.swarm.service.mount.SimulatedTaskFiles;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.SeriesEnd;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

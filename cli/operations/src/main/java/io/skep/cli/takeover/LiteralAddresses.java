@@ -3,7 +3,7 @@ package io.skep.cli.takeover;
 import io.skep.plans.core.state.State;
 import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.text.value.Value;
-import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.engineapi.document.AdoptedResource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import io.skep.plans.provider.object.ObjectAddress;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.adopt.SwarmMember;
+import io.skep.swarm.cluster.adopt.SwarmMember;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.skep.cli.testrunner;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.simulated.SimulatedDriver;
-import io.skep.plans.core.config.eval.ExpressionSession;
+import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Kinds;

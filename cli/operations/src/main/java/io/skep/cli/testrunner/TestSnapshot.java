@@ -2,11 +2,11 @@ package io.skep.cli.testrunner;
 
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.config.eval.ExpressionSession;
+import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;

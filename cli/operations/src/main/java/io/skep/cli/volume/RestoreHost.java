@@ -7,8 +7,8 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.swarm.volume.LocalVolumeSpec;
-import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
 import java.util.Optional;
 
 /** Finds the host for a restore that replaces the data of an existing volume, from a snapshot or from an old copy. */

@@ -3,7 +3,7 @@ package io.skep.cli.volume;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.data.VolumeCopy;
+import io.skep.swarm.volume.copy.VolumeCopy;
 import java.util.Optional;
 
 /**

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanMetadata;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.FakePlanContext;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.encryption.Passphrase;
 import io.skep.plans.core.encryption.StateEncryption;
-import io.skep.swarm.recovery.BackupFile;
+import io.skep.swarm.cluster.recovery.BackupFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.skep.cli.machine.host.TlsEngineClient;
+import io.skep.cli.machine.host.engine.TlsEngineClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.skep.cli.idle;
 
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.skep.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.CommandFixture;
-import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.skep.cli.machine;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.skep.cli.machine.host.TlsEngineClient;
+import io.skep.cli.machine.host.engine.TlsEngineClient;
 import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.host.TlsEngineClient;
+import io.skep.cli.machine.host.engine.TlsEngineClient;
 import io.skep.cli.machine.store.GoJson;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.drivers.machine.gob.GobReader;
 import io.skep.drivers.machine.gob.GobWriter;
 import io.skep.plans.hcl.codec.JsonEncoder;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

@@ -17,7 +17,7 @@ import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.remote.CommandResult;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
-import io.skep.swarm.manager.EngineStart;
+import io.skep.swarm.node.model.EngineStart;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

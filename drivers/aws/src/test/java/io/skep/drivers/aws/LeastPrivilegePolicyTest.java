@@ -9,7 +9,7 @@ import io.skep.drivers.NewMachine;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

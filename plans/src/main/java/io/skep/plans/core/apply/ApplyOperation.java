@@ -11,7 +11,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;

@@ -1,7 +1,7 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.core.apply.StepRunner.StepOutcome;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;

@@ -4,7 +4,7 @@ import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;

@@ -2,7 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.state.RunFinding;
 import java.util.List;
 

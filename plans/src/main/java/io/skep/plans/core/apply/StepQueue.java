@@ -1,6 +1,6 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.HashMap;

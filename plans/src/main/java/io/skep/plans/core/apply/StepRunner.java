@@ -8,7 +8,7 @@ import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.FailureMessage;

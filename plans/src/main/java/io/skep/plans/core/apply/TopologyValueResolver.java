@@ -1,8 +1,8 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.config.files.LocalEnvironment;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.eval.function.ProviderFunctions;
 import io.skep.plans.text.value.Value;

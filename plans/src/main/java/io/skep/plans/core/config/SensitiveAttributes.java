@@ -1,7 +1,7 @@
 package io.skep.plans.core.config;
 
-import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.ClearSecrets;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;

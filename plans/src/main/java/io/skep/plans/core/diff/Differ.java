@@ -1,9 +1,9 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.format.SecretDigest;
-import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.secret.ClearSecrets;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;

@@ -2,7 +2,7 @@ package io.skep.plans.core.graph;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.List;

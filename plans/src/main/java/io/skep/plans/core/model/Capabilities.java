@@ -386,7 +386,7 @@ public final class Capabilities {
          *
          * <p>If so, the planner also protects a dependency that goes away: a dependency that the resource drops, or the
          * old instance of a create-before-destroy replacement, is destroyed only after the resource's update. If not,
-         * the planner adds neither edge, and an {@link OrderRule} may decide the order.
+         * the planner adds neither edge, and an {@code OrderRule} may decide the order.
          */
         default boolean waitsFor(Change dependencyChange) {
             return true;
@@ -394,7 +394,7 @@ public final class Capabilities {
 
         /**
          * Returns whether this removal runs after the removals of the resource's dependents, and before the removals of
-         * its dependencies. If not, an {@link OrderRule} decides the order.
+         * its dependencies. If not, an {@code OrderRule} decides the order.
          */
         default boolean isRemovedInTurn(Change.Delete delete, PlanContext context) {
             return true;

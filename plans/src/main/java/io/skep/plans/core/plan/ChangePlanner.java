@@ -23,6 +23,8 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
+import io.skep.plans.core.plan.selection.AddressMatcher;
+import io.skep.plans.core.plan.selection.UnresolvedBlocks;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.survey.SurveyResults;
 import io.skep.plans.failure.NextStep;

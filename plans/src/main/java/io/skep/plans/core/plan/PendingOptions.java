@@ -3,6 +3,8 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.plan.graph.PlannedStep;
+import io.skep.plans.core.plan.selection.AddressMatcher;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;

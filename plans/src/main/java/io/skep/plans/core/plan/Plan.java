@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;

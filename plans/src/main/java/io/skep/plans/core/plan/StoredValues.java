@@ -6,7 +6,7 @@ import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.RepeatedReads;
 import io.skep.plans.core.runtime.DeferredValues;

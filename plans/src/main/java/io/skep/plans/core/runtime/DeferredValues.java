@@ -2,7 +2,7 @@ package io.skep.plans.core.runtime;
 
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;

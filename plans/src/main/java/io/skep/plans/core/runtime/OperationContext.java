@@ -2,9 +2,9 @@ package io.skep.plans.core.runtime;
 
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Pace;
-import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.CredentialStore;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.survey.PlanRules;
 import io.skep.plans.provider.protocol.Providers;

@@ -1,6 +1,6 @@
 package io.skep.plans.core.runtime;
 
-import io.skep.plans.core.model.ClearSecrets;
+import io.skep.plans.core.model.secret.ClearSecrets;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;

@@ -4,8 +4,8 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;

@@ -9,7 +9,7 @@ import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;

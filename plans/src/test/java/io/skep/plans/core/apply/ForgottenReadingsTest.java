@@ -11,7 +11,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;

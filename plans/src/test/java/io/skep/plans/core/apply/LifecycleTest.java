@@ -7,7 +7,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakeFleet.FakeObject;

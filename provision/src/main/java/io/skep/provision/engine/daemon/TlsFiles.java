@@ -29,7 +29,7 @@ public record TlsFiles(
     public static final String SOCKET = "/etc/systemd/system/docker.socket.d/skep.conf";
     static final String MACHINE_DROP_IN = "/etc/systemd/system/docker.service.d/10-machine.conf";
     static final String AUTHORITIES = "/etc/docker/ca.pem";
-    static final String CERTIFICATE = "/etc/docker/server.pem";
+    public static final String CERTIFICATE = "/etc/docker/server.pem";
     static final String KEY = "/etc/docker/server-key.pem";
 
     /** The mode of certificate files, which are replaced as a whole and never modified. */

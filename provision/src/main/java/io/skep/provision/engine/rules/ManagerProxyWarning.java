@@ -1,7 +1,7 @@
 package io.skep.provision.engine.rules;
 
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;

@@ -2,15 +2,15 @@ package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.engine.step.StorageChange;
+import io.skep.provision.engine.step.prepare.StorageChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.skep.provision.engine.simulated;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
-import io.skep.provision.engine.daemon.DockerGroup;
+import io.skep.provision.engine.daemon.security.DockerGroup;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;

@@ -20,6 +20,7 @@ import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.step.prepare.PreviousEngine;
 import io.skep.provision.warning.EngineWarnings;
 import java.util.ArrayList;
 import java.util.List;

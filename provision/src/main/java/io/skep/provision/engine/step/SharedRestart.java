@@ -13,6 +13,7 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.StartHooks;
 import io.skep.provision.engine.runtime.RuntimeUpgrade;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.step.prepare.PreviousEngine;
 import java.time.Duration;
 import java.util.Optional;
 

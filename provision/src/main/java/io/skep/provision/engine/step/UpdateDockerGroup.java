@@ -5,8 +5,8 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.security.DockerGroup;
 import java.util.SortedSet;
 
 /**

@@ -5,6 +5,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.kind.account.GroupSetting;
+import io.skep.provision.setting.kind.account.UserSetting;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

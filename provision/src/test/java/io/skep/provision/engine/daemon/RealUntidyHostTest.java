@@ -7,6 +7,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.check.DaemonValidation;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.ConfigureEngine;

@@ -12,18 +12,19 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.grace.GracePeriods;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.Quorum;
+import io.skep.swarm.service.image.ImagePrefetch;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.task.GracePeriods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ import java.util.TreeMap;
  * if the other managers have a quorum without it. Services that may surge start their extra tasks before the node's
  * tasks are stopped. If no other node can run the extra tasks, the step fails without draining.
  *
- * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
+ * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.manager.settings.UpgradePolicy}
  */
 public record DrainForUpgrade(Address address, String surge) implements ClusterStep, Step.Interruptible {
     /** How many nodes pull one service's image in advance. A service with more tasks to move gets one node per task. */

@@ -14,15 +14,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.ManualDrain;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * on another node, the step restores the node's availability and fails, unless the user passed {@code -force}. The
  * drain is stored in the node's outputs, so that a plan can explain why the node is drained.
  *
- * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
+ * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.manager.settings.UpgradePolicy}
  * @param onUnschedulable whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}
  * @param command {@link #DRAIN}, {@link #STOP} or {@link #RESTART}. A restart stores no drain, and keeps the node's
  *     {@link PreDrainSnapshot} until the node is back.

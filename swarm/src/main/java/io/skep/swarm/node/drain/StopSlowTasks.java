@@ -7,9 +7,9 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.grace.GracePeriods;
 import io.skep.swarm.manager.ClusterStep;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
+import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.ClusterStep;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 
 /**

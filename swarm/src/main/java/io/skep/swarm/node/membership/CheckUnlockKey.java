@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.util.Optional;
 

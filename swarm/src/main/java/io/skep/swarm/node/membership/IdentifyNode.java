@@ -10,7 +10,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import java.util.List;
 
 /**

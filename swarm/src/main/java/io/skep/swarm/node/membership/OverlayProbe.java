@@ -8,7 +8,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -9,8 +9,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

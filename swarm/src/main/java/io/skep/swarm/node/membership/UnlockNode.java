@@ -15,7 +15,7 @@ import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
 import java.util.List;

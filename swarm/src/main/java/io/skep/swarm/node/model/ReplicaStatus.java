@@ -2,10 +2,10 @@ package io.skep.swarm.node.model;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.ServiceType;
 import java.util.ArrayList;
 import java.util.List;

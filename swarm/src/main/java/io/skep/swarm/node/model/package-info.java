@@ -1,4 +1,4 @@
-/** Types shared by the node steps: the node document, the quorum, replica counts, engine outages and drain records. */
+/** What the steps of nodes share: a host's identity in a swarm, the quorum, replica counts and drain records. */
 @NullMarked
 package io.skep.swarm.node.model;
 

@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;

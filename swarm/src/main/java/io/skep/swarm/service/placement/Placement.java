@@ -2,10 +2,10 @@ package io.skep.swarm.service.placement;
 
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.PortConfig;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.PortConfig;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

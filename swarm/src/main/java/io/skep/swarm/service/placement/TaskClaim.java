@@ -1,9 +1,9 @@
 package io.skep.swarm.service.placement;
 
-import io.skep.swarm.document.PortConfig;
-import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.PortConfig;
+import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.skep.swarm.service.placement;
 
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

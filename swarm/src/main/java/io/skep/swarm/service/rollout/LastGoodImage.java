@@ -1,7 +1,7 @@
 package io.skep.swarm.service.rollout;
 
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

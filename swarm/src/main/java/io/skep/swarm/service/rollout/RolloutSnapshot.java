@@ -2,11 +2,11 @@ package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.OneShot;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.OneShot;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.JobRun;

@@ -1,4 +1,4 @@
-/** Waits for a service to converge, and explains why it did not. */
+/** Waits for a service to converge or for a scheduled run to end, and explains a failure. */
 @NullMarked
 package io.skep.swarm.service.rollout;
 

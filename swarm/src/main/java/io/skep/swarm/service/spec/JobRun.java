@@ -1,9 +1,9 @@
 package io.skep.swarm.service.spec;
 
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

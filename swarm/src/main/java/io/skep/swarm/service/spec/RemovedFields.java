@@ -4,7 +4,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

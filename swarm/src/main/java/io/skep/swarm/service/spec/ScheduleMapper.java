@@ -4,7 +4,7 @@ import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.JobLabels;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.engineapi.document.ObservedValues;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;

@@ -3,7 +3,7 @@ package io.skep.swarm.stack.adapt;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Durations;
+import io.skep.swarm.engineapi.document.Durations;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.text.SourceRange;
-import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Entry;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.text.SourceRange;
-import io.skep.swarm.compose.ShortVolume;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.stack.compose.ShortVolume;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

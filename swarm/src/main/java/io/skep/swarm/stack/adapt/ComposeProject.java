@@ -1,12 +1,12 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.topology.Beside;
-import io.skep.swarm.compose.ComposeReader;
-import io.skep.swarm.compose.ComposeVariables;
-import io.skep.swarm.compose.FilePaths;
-import io.skep.swarm.compose.PortRange;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.ComposeReader;
+import io.skep.swarm.stack.compose.ComposeVariables;
+import io.skep.swarm.stack.compose.FilePaths;
+import io.skep.swarm.stack.compose.PortRange;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

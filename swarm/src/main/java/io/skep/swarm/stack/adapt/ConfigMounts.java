@@ -1,7 +1,7 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.local.ConfidentialFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

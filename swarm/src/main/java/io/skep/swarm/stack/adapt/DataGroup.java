@@ -1,6 +1,6 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.volume.VolumeAccess;
+import io.skep.swarm.service.mount.VolumeAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

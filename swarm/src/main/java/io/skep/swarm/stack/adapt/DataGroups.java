@@ -1,7 +1,7 @@
 package io.skep.swarm.stack.adapt;
 
+import io.skep.swarm.service.mount.VolumeAccess;
 import io.skep.swarm.stack.adapt.DataGroup.HostPath;
-import io.skep.swarm.volume.VolumeAccess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.compose.FilePaths;
-import io.skep.swarm.compose.ShortVolume;
+import io.skep.swarm.stack.compose.FilePaths;
+import io.skep.swarm.stack.compose.ShortVolume;
 import io.skep.swarm.stack.local.EditableFiles;
 import io.skep.swarm.stack.local.SettingsFiles;
 import java.nio.file.Files;

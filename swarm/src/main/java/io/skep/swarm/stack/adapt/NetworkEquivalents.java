@@ -2,10 +2,10 @@ package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
-import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.StackNames;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.StackNames;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.compose.PortRange;
+import io.skep.swarm.stack.compose.PortRange;
 
 /** An entry of a service's {@code ports} that stays published. */
 public record PublicPort(String service, PortRange range) {

@@ -1,8 +1,8 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.document.OneShot;
+import io.skep.swarm.engineapi.document.OneShot;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.Optional;
 
 /**

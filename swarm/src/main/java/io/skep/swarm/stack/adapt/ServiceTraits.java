@@ -1,15 +1,15 @@
 package io.skep.swarm.stack.adapt;
 
-import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.service.HostMentions;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What a project's files reveal about one of its services. */
-record ServiceTraits(ComposeProject project, String name) {
+public record ServiceTraits(ComposeProject project, String name) {
     /** Matches names such as {@code seeder}, {@code db-migrate} and {@code init_db}, but not {@code migration-worker}. */
     private static final Pattern ONE_SHOT_NAME =
             Pattern.compile("(?i)(.+[-_.])?(init|setup|seed(s|er)?|migrat(e|or|ions?))([-_.]?(db|database|data))?");
@@ -20,7 +20,7 @@ record ServiceTraits(ComposeProject project, String name) {
     private static final Pattern WORKER_WORD = Pattern.compile(
             "(?i)(?<![a-z])(work|(rq)?workers?|scheduler|crond?|consumer?|celery|sidekiq|exporter|daemon|bot|serve|server)(?![a-z])");
 
-    Mapping definition() {
+    public Mapping definition() {
         return project.model().mapping("services").mapping(name);
     }
 
@@ -28,7 +28,7 @@ record ServiceTraits(ComposeProject project, String name) {
         return definition().mapping("deploy").text("mode").orElse("replicated").equals("replicated");
     }
 
-    boolean hasOneReplica() {
+    public boolean hasOneReplica() {
         Optional<String> replicas = definition()
                 .mapping("deploy")
                 .text("replicas")
@@ -37,7 +37,7 @@ record ServiceTraits(ComposeProject project, String name) {
     }
 
     /** Returns whether another service depends on this one with a condition, such as {@code service_healthy}. */
-    boolean isAwaited(String condition) {
+    public boolean isAwaited(String condition) {
         return project.services().values().stream()
                 .anyMatch(other -> other.mapping("depends_on")
                         .mapping(name)
@@ -46,7 +46,7 @@ record ServiceTraits(ComposeProject project, String name) {
     }
 
     /** Returns whether the files show that the service is meant to keep running. */
-    boolean isServer() {
+    public boolean isServer() {
         boolean listens = !definition().items("ports").isEmpty()
                 || !definition().items("expose").isEmpty();
         boolean isChecked = definition().mapping("healthcheck").has("test") && !disablesHealthCheck();
@@ -62,7 +62,7 @@ record ServiceTraits(ComposeProject project, String name) {
                 || check.texts("test").equals(List.of("NONE"));
     }
 
-    boolean isNamedLikeOneShot() {
+    public boolean isNamedLikeOneShot() {
         return ONE_SHOT_NAME.matcher(name).matches()
                 && !ENDLESS_COMMAND.matcher(commandLine(definition())).find();
     }

@@ -1,8 +1,8 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.text.Wording;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.local.MountedSources;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * Handles mounts of a build's own sources, such as {@code .:/app}. Under Compose they show the newest code. A copy on a
  * host would hide the code of every later image, so the service runs without the mount if its image has the same files.
  */
-record SourceMounts(ComposeProject project, AdaptedModel adapted, MountSources paths) {
+public record SourceMounts(ComposeProject project, AdaptedModel adapted, MountSources paths) {
     /** The place in {@code directories} that stands for the image's own files. No volume has this key. */
     static final String IMAGE = "(image)";
 
-    static final Pattern BUILD_OUTPUT =
+    public static final Pattern BUILD_OUTPUT =
             Pattern.compile(".*/(node_modules|vendor|\\.?venv|\\.next|\\.nuxt|dist|_?build|deps|target|bin|obj)/?");
 
     /** Returns whether every service that mounts the same directory has its files in the image, and none keeps data there. */

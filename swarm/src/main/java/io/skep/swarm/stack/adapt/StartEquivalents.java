@@ -1,10 +1,10 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.schema.DurationSyntax;
-import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.document.Durations;
+import io.skep.swarm.engineapi.document.Durations;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

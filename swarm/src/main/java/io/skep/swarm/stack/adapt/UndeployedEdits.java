@@ -2,7 +2,7 @@ package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.compose.ShortVolume;
+import io.skep.swarm.stack.compose.ShortVolume;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.Optional;
 

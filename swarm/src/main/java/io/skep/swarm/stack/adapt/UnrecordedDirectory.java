@@ -4,8 +4,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.HclLiterals;
-import io.skep.swarm.compose.ShortVolume;
-import io.skep.swarm.volume.VolumeAccess;
+import io.skep.swarm.service.mount.VolumeAccess;
+import io.skep.swarm.stack.compose.ShortVolume;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -2,9 +2,9 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.warning.WarningType;
-import io.skep.swarm.compose.DeployDifferences;
-import io.skep.swarm.compose.UnknownMarks;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.DeployDifferences;
+import io.skep.swarm.stack.compose.variables.UnknownMarks;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -3,7 +3,7 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayDeque;

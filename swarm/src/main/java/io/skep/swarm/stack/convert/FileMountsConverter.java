@@ -3,12 +3,12 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.compose.yaml.YamlNode.Scalar;
-import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
-import io.skep.swarm.compose.yaml.YamlNumber;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.stack.compose.yaml.YamlNode;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.stack.compose.yaml.YamlNode.ScalarKind;
+import io.skep.swarm.stack.compose.yaml.YamlNumber;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.Optional;
 

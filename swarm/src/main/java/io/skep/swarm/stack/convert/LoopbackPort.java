@@ -3,8 +3,8 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.compose.PortRange;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.stack.compose.PortRange;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package io.skep.swarm.stack.convert;
 
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.List;

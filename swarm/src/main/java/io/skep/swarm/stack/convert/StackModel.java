@@ -2,10 +2,10 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.compose.ComposeReader;
-import io.skep.swarm.compose.ComposeVariables;
-import io.skep.swarm.compose.StackNames;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.compose.ComposeReader;
+import io.skep.swarm.stack.compose.ComposeVariables;
+import io.skep.swarm.stack.compose.StackNames;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.Optional;
 
 /**

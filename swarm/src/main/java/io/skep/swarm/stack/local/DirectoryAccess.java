@@ -1,6 +1,6 @@
 package io.skep.swarm.stack.local;
 
-import io.skep.swarm.volume.VolumeAccess;
+import io.skep.swarm.service.mount.VolumeAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.skep.swarm.stack.local;
 
-import io.skep.swarm.build.context.BuildContext;
-import io.skep.swarm.build.context.DockerfileCopies;
+import io.skep.swarm.image.context.BuildContext;
+import io.skep.swarm.image.context.DockerfileCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

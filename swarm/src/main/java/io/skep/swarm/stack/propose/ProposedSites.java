@@ -2,11 +2,11 @@ package io.skep.swarm.stack.propose;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.compose.ComposeMerger;
-import io.skep.swarm.compose.PortRange;
-import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.PublicPort;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.PortRange;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.propose.AdaptedStack.ServedSite;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.skep.swarm.service.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

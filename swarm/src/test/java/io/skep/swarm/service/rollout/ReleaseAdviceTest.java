@@ -3,9 +3,9 @@ package io.skep.swarm.service.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collections;
 import org.junit.jupiter.params.ParameterizedTest;

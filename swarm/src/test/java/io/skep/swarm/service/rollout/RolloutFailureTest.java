@@ -2,7 +2,7 @@ package io.skep.swarm.service.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import java.time.Instant;
 import java.util.ArrayList;

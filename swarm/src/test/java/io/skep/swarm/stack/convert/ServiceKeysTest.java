@@ -3,8 +3,8 @@ package io.skep.swarm.stack.convert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.compose.ComposeSchema;
 import io.skep.swarm.stack.StackFixture;
+import io.skep.swarm.stack.compose.ComposeSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

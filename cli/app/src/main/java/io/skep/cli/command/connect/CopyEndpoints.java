@@ -1,7 +1,7 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.operation.SelectedHost;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;

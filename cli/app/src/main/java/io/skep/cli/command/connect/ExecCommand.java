@@ -21,7 +21,7 @@ import io.skep.swarm.engineapi.LineAssembler;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import io.skep.swarm.engineapi.MultiplexedStream.FrameListener;
 import io.skep.swarm.manager.HostLookup;
-import io.skep.swarm.task.ContainerCommand;
+import io.skep.swarm.service.task.ContainerCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

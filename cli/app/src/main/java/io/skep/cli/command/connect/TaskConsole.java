@@ -6,7 +6,7 @@ import io.skep.cli.terminal.RawMode;
 import io.skep.cli.terminal.WindowSize;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.task.ContainerCommand;
+import io.skep.swarm.service.task.ContainerCommand;
 
 /** Joins this process's terminal to a command in a container. */
 final class TaskConsole {

@@ -22,7 +22,7 @@ import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;

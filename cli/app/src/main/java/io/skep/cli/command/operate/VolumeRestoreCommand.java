@@ -13,7 +13,7 @@ import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.schedule.Snapshot;
-import io.skep.swarm.data.OldCopy;
+import io.skep.swarm.volume.copy.OldCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.session.CommandSession;
-import io.skep.drivers.host.OrphanStateStore;
+import io.skep.drivers.host.orphan.OrphanStateStore;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanOptions;

@@ -6,7 +6,7 @@ import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
-import io.skep.cli.view.plan.PlanJsonValues;
+import io.skep.cli.view.plan.json.PlanJsonValues;
 import io.skep.cli.warning.WarningLine;
 import io.skep.plans.core.config.files.TerraformRoot;
 import io.skep.plans.core.keys.PulledState;

@@ -6,7 +6,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;
 import io.skep.plans.core.apply.TopologyValueResolver;
-import io.skep.plans.core.config.eval.ExpressionSession;
+import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;

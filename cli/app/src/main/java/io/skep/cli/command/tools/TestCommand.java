@@ -8,7 +8,7 @@ import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.testrunner.TestFileRunner;
-import io.skep.cli.view.plan.PlanJson;
+import io.skep.cli.view.plan.json.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;

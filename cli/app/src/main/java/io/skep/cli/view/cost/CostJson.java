@@ -1,7 +1,7 @@
 package io.skep.cli.view.cost;
 
 import io.skep.cli.terminal.JsonWriter;
-import io.skep.cli.view.plan.PlanJsonValues;
+import io.skep.cli.view.plan.json.PlanJsonValues;
 import io.skep.drivers.price.FleetCost;
 import java.math.BigDecimal;
 

@@ -9,8 +9,8 @@ import io.skep.plans.resource.Kinds;
  *
  * @param mode {@code managed} or {@code data}
  */
-record BlockName(String mode, String type, String name) {
-    static BlockName of(Address address) {
+public record BlockName(String mode, String type, String name) {
+    public static BlockName of(Address address) {
         String[] parts = address.name().split("\\.", 2);
         return address.is(Kinds.DATA)
                 ? new BlockName("data", parts[0], parts[parts.length - 1])

@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.diff.DiffRowRenderer;
+import io.skep.cli.view.plan.summary.AddressList;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;

@@ -6,6 +6,7 @@ import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.creation.Creation;
 import io.skep.cli.view.diff.CompactRows;
 import io.skep.cli.view.diff.DiffRowRenderer;
+import io.skep.cli.view.plan.summary.AddressList;
 import java.util.List;
 
 /** Renders what the short view says about a creation: a comment that names it, and its values in few lines. */

@@ -41,7 +41,7 @@ public final class JsonFragments {
     }
 
     /** Returns the {@code actions} list of a change for the plan document. */
-    static List<String> actions(Change change) {
+    public static List<String> actions(Change change) {
         return switch (change) {
             case Change.NoOp _ -> List.of("no-op");
             case Change.Create create -> List.of(action(create));
@@ -87,7 +87,7 @@ public final class JsonFragments {
     }
 
     /** Returns the instance key: a string for {@code for_each}, a number for {@code count}, and otherwise null. */
-    static @Nullable Object key(Address address) {
+    public static @Nullable Object key(Address address) {
         Optional<String> key = address.key();
         if (key.isEmpty()) {
             return null;
@@ -99,7 +99,7 @@ public final class JsonFragments {
     }
 
     /** Returns the values before a change, or {@code Value.NOTHING} if the change shows none. */
-    static Value before(Change change) {
+    public static Value before(Change change) {
         return switch (change) {
             case Change.NoOp _, Change.Create _, Change.Forget _ -> Value.NOTHING;
             case Change.Update update -> update.before();
@@ -109,7 +109,7 @@ public final class JsonFragments {
         };
     }
 
-    static Value after(Change change) {
+    public static Value after(Change change) {
         return change.valuesAfter().map(Value.class::cast).orElse(Value.NOTHING);
     }
 
@@ -135,7 +135,7 @@ public final class JsonFragments {
         };
     }
 
-    static List<String> replacePaths(List<Difference> differences) {
+    public static List<String> replacePaths(List<Difference> differences) {
         return differences.stream()
                 .filter(Difference::forcesReplacement)
                 .map(Difference::path)

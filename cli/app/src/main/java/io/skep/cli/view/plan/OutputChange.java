@@ -11,14 +11,14 @@ import java.util.SortedMap;
  *
  * @param action {@code no-op}, {@code create}, {@code update} or {@code delete}
  */
-record OutputChange(String name, String action, Value before, Value after) {
+public record OutputChange(String name, String action, Value before, Value after) {
 
     /**
      * Returns the changes to the plan's outputs, followed by the outputs that are removed.
      *
      * @param priorOutputs the outputs after the last apply
      */
-    static List<OutputChange> of(Plan plan, SortedMap<String, Value> priorOutputs) {
+    public static List<OutputChange> of(Plan plan, SortedMap<String, Value> priorOutputs) {
         List<OutputChange> changes = new ArrayList<>();
         OutputComparison comparison = new OutputComparison(plan.lineage());
         plan.outputs().forEach((name, after) -> {

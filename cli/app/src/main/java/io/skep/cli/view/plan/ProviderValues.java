@@ -10,27 +10,27 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Selects what a view may show of a provider's resource or data source: its attributes, and nothing that skep keeps beside them. */
-final class ProviderValues {
+public final class ProviderValues {
     private ProviderValues() {}
 
     /** Returns whether an address is a provider's resource or data source. */
-    static boolean isObject(Address address) {
+    public static boolean isObject(Address address) {
         return address.is(Kinds.DATA) || Kinds.isProviderResource(address.kind());
     }
 
     /** Returns the values of any resource. A spec stands in for an object that is not known, and also names its provider. */
-    static Entries shown(Address address, Entries values) {
+    public static Entries shown(Address address, Entries values) {
         return isObject(address) ? SkipDestroy.set(values.with(Kinds.PROVIDER, Value.NOTHING), false) : values;
     }
 
     /** Returns the attributes of a stored object. Until its creation has ended, only its spec is known. */
-    static Entries attributes(ResourceState stored) {
+    public static Entries attributes(ResourceState stored) {
         return Deciding.hasObject(stored.outputs())
                 ? ProviderObject.attributes(stored.outputs())
                 : shown(stored.address(), stored.spec());
     }
 
-    static boolean isTainted(ResourceState stored) {
+    public static boolean isTainted(ResourceState stored) {
         return ProviderObject.in(stored.outputs())
                 .filter(ProviderObject::tainted)
                 .isPresent();

@@ -2,11 +2,11 @@ package io.skep.cli.view.progress;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextSanitizer;
-import io.skep.cli.view.plan.ActionReason;
-import io.skep.cli.view.plan.ImpactJson;
 import io.skep.cli.view.plan.JsonFragments;
-import io.skep.cli.view.plan.PlanJson;
-import io.skep.cli.view.plan.PlanSummary;
+import io.skep.cli.view.plan.json.ActionReason;
+import io.skep.cli.view.plan.json.ImpactJson;
+import io.skep.cli.view.plan.json.PlanJson;
+import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;

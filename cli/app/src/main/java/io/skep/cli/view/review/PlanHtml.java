@@ -2,8 +2,8 @@ package io.skep.cli.view.review;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.view.plan.ChangeBlock;
-import io.skep.cli.view.plan.ImpactView;
 import io.skep.cli.view.plan.PlanSection;
+import io.skep.cli.view.plan.summary.ImpactView;
 import java.util.Locale;
 
 /** Renders a plan as one web page that loads nothing and runs no script. */

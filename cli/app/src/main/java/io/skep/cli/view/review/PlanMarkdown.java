@@ -1,7 +1,7 @@
 package io.skep.cli.view.review;
 
-import io.skep.cli.view.plan.ImpactView;
 import io.skep.cli.view.plan.PlanSection;
+import io.skep.cli.view.plan.summary.ImpactView;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

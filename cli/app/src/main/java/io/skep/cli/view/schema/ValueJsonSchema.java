@@ -1,6 +1,6 @@
 package io.skep.cli.view.schema;
 
-import io.skep.cli.view.plan.PlanJsonValues;
+import io.skep.cli.view.plan.json.PlanJsonValues;
 import io.skep.plans.schema.Alias;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.FieldDescription;

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** Builds sample plans and steps for tests of the views. */
 public final class SamplePlans {
-    static final Value UNKNOWN = new Value.Later(
+    public static final Value UNKNOWN = new Value.Later(
             new Value.Source("host.web.address", Entries.NONE),
             new TreeSet<>(List.of(new Value.Origin("host.web", "address"))));
     public static final Value SECRET =
@@ -32,7 +32,7 @@ public final class SamplePlans {
 
     private SamplePlans() {}
 
-    static Plan plan(Change... changes) {
+    public static Plan plan(Change... changes) {
         return plan(List.of(), outputs(), changes);
     }
 

@@ -1,8 +1,8 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.host.InstallUrlOption;
 import io.skep.cli.machine.host.MachineContext.TlsFile;
+import io.skep.cli.machine.host.engine.InstallUrlOption;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import java.io.PrintWriter;
 import java.nio.file.Path;

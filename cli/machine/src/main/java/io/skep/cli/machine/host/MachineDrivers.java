@@ -3,6 +3,7 @@ package io.skep.cli.machine.host;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.cloud.MachineCloud;
 import io.skep.cli.machine.host.MachineContext.TlsFile;
+import io.skep.cli.machine.host.engine.TlsEngineClient;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;

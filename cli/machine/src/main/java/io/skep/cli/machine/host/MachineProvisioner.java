@@ -4,6 +4,8 @@ import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.MachineContext.TlsFile;
+import io.skep.cli.machine.host.engine.DesiredEngine;
+import io.skep.cli.machine.host.engine.InstallUrlOption;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.ResourceState;

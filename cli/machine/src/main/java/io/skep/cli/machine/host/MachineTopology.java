@@ -1,5 +1,8 @@
 package io.skep.cli.machine.host;
 
+import io.skep.cli.machine.host.engine.DesiredEngine;
+import io.skep.cli.machine.host.engine.EngineFlags;
+import io.skep.cli.machine.host.engine.InstallUrlOption;
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.text.value.HclLiterals;

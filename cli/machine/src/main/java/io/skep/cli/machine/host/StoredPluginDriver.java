@@ -21,7 +21,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.PrintWriter;
 import java.net.URI;

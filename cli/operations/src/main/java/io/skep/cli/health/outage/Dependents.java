@@ -2,9 +2,9 @@ package io.skep.cli.health.outage;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.service.placement.Placement;
 import java.time.Instant;
 import java.util.ArrayList;

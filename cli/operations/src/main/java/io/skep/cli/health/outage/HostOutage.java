@@ -7,7 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
-import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmService;
 import java.util.List;
 import java.util.Optional;
 

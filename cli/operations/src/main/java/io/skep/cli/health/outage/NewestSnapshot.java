@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.data.VolumeSnapshots;
+import io.skep.swarm.volume.copy.VolumeSnapshots;
 import java.util.List;
 
 /** What a volume's repository holds for a restore, as a manager reads it when the volume's host cannot tell. */

@@ -10,7 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.service.placement.LocalVolumes;
 import java.util.ArrayList;
 import java.util.List;

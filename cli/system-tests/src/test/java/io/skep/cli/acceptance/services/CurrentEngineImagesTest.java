@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.LocalCommand;
 import io.skep.cli.acceptance.harness.Skep;
-import io.skep.swarm.build.context.FileNames;
+import io.skep.swarm.image.context.FileNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

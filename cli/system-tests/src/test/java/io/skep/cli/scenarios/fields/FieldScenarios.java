@@ -9,7 +9,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.build.BuilderSetup;
+import io.skep.swarm.image.build.BuilderSetup;
 import io.skep.swarm.manager.NodeSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.simulated.SimulatedWorld;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 
 /** The data that a lost host had of a volume when a task first ran on another host's copy. No other copy has its last line. */
 public record AbandonedCopy(String volume, String host, int machine, String data) {

@@ -2,11 +2,11 @@ package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.plans.core.format.Sha256;
-import io.skep.swarm.data.SimulatedVolumes;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.fake.FakeSwarm;
-import io.skep.swarm.volume.SimulatedTaskFiles;
+import io.skep.swarm.service.mount.SimulatedTaskFiles;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.skep.cli.scenarios.random.ResticScenarios;
 import io.skep.cli.scenarios.random.SettingScenarios;
 import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;

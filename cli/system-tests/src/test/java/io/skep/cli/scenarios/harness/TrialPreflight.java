@@ -9,7 +9,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
-import io.skep.swarm.node.SwarmPreflight;
+import io.skep.swarm.cluster.SwarmPreflight;
 import java.util.List;
 
 /** Runs the preflight checks of {@code skep apply} and discards their output. */

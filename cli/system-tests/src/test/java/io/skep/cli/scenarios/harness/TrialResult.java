@@ -2,7 +2,7 @@ package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.FindingsView;
-import io.skep.cli.view.plan.ImpactJson;
+import io.skep.cli.view.plan.json.ImpactJson;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;

@@ -8,7 +8,7 @@ import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.plan.PlanFile;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

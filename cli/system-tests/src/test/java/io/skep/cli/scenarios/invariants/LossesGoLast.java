@@ -8,7 +8,7 @@ import io.skep.cli.simulation.SimulationHarness;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.Collections;

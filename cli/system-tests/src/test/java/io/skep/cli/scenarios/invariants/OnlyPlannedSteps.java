@@ -2,7 +2,7 @@ package io.skep.cli.scenarios.invariants;
 
 import io.skep.cli.scenarios.harness.TrialResult;
 import io.skep.cli.simulation.SimulationHarness;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

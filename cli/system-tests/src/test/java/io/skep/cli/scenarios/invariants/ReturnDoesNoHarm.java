@@ -9,7 +9,7 @@ import io.skep.cli.simulation.SimulationHarness;
 import io.skep.cli.volume.OldCopies;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.state.State;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.skep.plans.provider.terraform.TerraformDirectory;
 import io.skep.plans.provider.terraform.TerraformState;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

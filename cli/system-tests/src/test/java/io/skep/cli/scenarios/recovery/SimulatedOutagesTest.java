@@ -3,7 +3,7 @@ package io.skep.cli.scenarios.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

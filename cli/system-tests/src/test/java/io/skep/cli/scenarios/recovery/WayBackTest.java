@@ -9,7 +9,7 @@ import io.skep.plans.simulated.Fate;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.warning.ProgressWarnings;
 import io.skep.provision.timer.BackupType;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.util.List;

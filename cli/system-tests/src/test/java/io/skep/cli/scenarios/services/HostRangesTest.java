@@ -8,7 +8,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.warning.EngineWarnings;
 import io.skep.provision.warning.SettingWarnings;
-import io.skep.swarm.network.GossipPort;
+import io.skep.swarm.network.host.GossipPort;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

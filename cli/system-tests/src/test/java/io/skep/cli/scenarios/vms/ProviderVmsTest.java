@@ -2,7 +2,7 @@ package io.skep.cli.scenarios.vms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.nio.file.Files;

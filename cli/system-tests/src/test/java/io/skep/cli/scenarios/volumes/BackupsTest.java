@@ -7,7 +7,7 @@ import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.warning.SettingWarnings;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.time.Duration;

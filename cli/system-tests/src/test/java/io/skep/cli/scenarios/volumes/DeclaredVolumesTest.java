@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.swarm.data.SimulatedVolumes;
-import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.plans.simulated.Fate;
-import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

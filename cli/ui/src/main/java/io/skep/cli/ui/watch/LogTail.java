@@ -3,7 +3,7 @@ package io.skep.cli.ui.watch;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.logs.ServiceLogs;
+import io.skep.swarm.service.task.ServiceLogs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;

@@ -6,7 +6,7 @@ import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
-import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,6 +7,8 @@ import io.skep.plans.hcl.codec.GoGzip;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.codec.YamlEncoder;
 import io.skep.plans.hcl.syntax.Dialect;
+import io.skep.plans.text.eval.function.decoder.TerraformYamlSchema;
+import io.skep.plans.text.eval.function.decoder.YamlDecoder;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;

@@ -3,6 +3,7 @@ package io.skep.plans.core.config.eval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostics;

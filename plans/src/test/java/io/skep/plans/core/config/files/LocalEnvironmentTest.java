@@ -2,7 +2,7 @@ package io.skep.plans.core.config.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.parser.HclSyntax;

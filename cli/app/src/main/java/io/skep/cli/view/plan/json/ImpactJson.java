@@ -1,0 +1,227 @@
+package io.skep.cli.view.plan.json;
+
+import io.skep.cli.impact.HostReboot;
+import io.skep.cli.impact.InterruptedUnit;
+import io.skep.cli.impact.PermanentLoss;
+import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.impact.QuorumMargin;
+import io.skep.cli.impact.WayBack;
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.effect.TaskStop;
+import io.skep.plans.resource.Address;
+import io.skep.provision.firewall.ClosedPorts;
+import io.skep.provision.timer.NewestBackups;
+import io.skep.swarm.impact.HostContents;
+import io.skep.swarm.impact.HostImpact;
+import io.skep.swarm.impact.ServiceImpact;
+import io.skep.swarm.volume.VolumeImpact;
+import io.skep.swarm.volume.backup.DoomedSnapshots;
+import java.util.Locale;
+
+/** Renders the impact of a plan as JSON. */
+public final class ImpactJson {
+
+    private ImpactJson() {}
+
+    /** Returns the value of the key {@code impact}. */
+    public static JsonWriter.Fields of(Plan plan) {
+        PlanImpact impact = PlanImpact.of(plan);
+        return JsonWriter.object()
+                .withEach(
+                        "drains",
+                        impact.drains(),
+                        batch -> batch.stream().map(ImpactJson::drain).toList())
+                .with("undrained_restarts", impact.undrainedRestarts())
+                .withIf(
+                        !impact.reboots().isEmpty(),
+                        "reboots",
+                        impact.reboots().stream()
+                                .map(reboot -> reboot(reboot).map())
+                                .toList())
+                .with("restart_causes", causes(impact))
+                .withEach("hosts", impact.hosts(), ImpactJson::host)
+                .withEach("services", impact.services(), ImpactJson::service)
+                .with("services_complete", impact.swarm().complete())
+                .with("unplaceable", impact.unplaceable())
+                .withEach("left_behind", impact.leavingData(), ImpactJson::leftBehind)
+                .withEach("volumes", impact.volumes(), ImpactJson::volume)
+                .with("quorum", impact.quorum().map(ImpactJson::quorum))
+                .withEach("losses", impact.losses(), ImpactJson::loss)
+                .withIf(
+                        !impact.poweredOff().isEmpty(),
+                        "powered_off",
+                        impact.poweredOff().stream().map(Address::toString).toList())
+                .withIf(
+                        !impact.uninstalled().isEmpty(),
+                        "uninstalled",
+                        impact.uninstalled().stream().map(Address::toString).toList())
+                .withIf(
+                        !impact.waysBack().isEmpty(),
+                        "ways_back",
+                        impact.waysBack().stream()
+                                .map(way -> wayBack(way).map())
+                                .toList())
+                .withIf(
+                        !impact.doomedSnapshots().isEmpty(),
+                        "doomed_snapshots",
+                        impact.doomedSnapshots().stream()
+                                .map(doomed -> doomedSnapshots(doomed).map())
+                                .toList())
+                .withIf(
+                        !impact.closedPorts().isEmpty(),
+                        "closed_ports",
+                        impact.closedPorts().stream()
+                                .map(closed -> closedPorts(closed).map())
+                                .toList())
+                .withIf(
+                        !impact.units().isEmpty(),
+                        "units",
+                        impact.units().stream().map(unit -> unit(unit).map()).toList())
+                .withIf(
+                        !impact.replacedData().isEmpty(),
+                        "replaced_data",
+                        impact.replacedData().stream().map(Address::toString).toList())
+                .withIf(
+                        !impact.hiddenImages().isEmpty(),
+                        "hidden_images",
+                        impact.hiddenImages().stream().map(Address::toString).toList())
+                .withIf(
+                        !impact.providerUpdates().isEmpty(),
+                        "provider_updates",
+                        impact.providerUpdates().stream().map(Address::toString).toList());
+    }
+
+    private static JsonWriter.Fields reboot(HostReboot reboot) {
+        return JsonWriter.object()
+                .with("address", reboot.host().toString())
+                .with("certain", reboot.certain())
+                .with("engine_restarts", reboot.restarts());
+    }
+
+    private static JsonWriter.Fields unit(InterruptedUnit unit) {
+        return JsonWriter.object()
+                .with("address", unit.host().toString())
+                .with("name", unit.name())
+                .with("effect", unit.stops() ? "stop" : "restart");
+    }
+
+    private static JsonWriter.Fields causes(PlanImpact impact) {
+        JsonWriter.Fields causes = JsonWriter.object();
+        impact.restartCauses().forEach(causes::with);
+        return causes;
+    }
+
+    private static JsonWriter.Fields host(HostImpact host) {
+        return JsonWriter.object()
+                .with("address", host.host().toString())
+                .with("read", host.read())
+                .withEach(
+                        "containers",
+                        host.containers(),
+                        container -> JsonWriter.object()
+                                .with("name", container.name())
+                                .with("effect", container.fate().key()))
+                .with("volumes", host.volumes())
+                .with("other_swarm", host.otherSwarm().map(ImpactJson::otherSwarm));
+    }
+
+    private static JsonWriter.Fields wayBack(WayBack way) {
+        return JsonWriter.object()
+                .with("address", way.volume().toString())
+                .with("host", way.host().toString())
+                .with("old_copy", way.oldCopy())
+                .with("last_backup", way.lastBackup())
+                .with("has_backups", way.hasBackups())
+                .with("newest_snapshot", way.newest().flatMap(NewestBackups.NewestBackup::time));
+    }
+
+    private static JsonWriter.Fields doomedSnapshots(DoomedSnapshots backup) {
+        return JsonWriter.object()
+                .with("address", backup.backup().toString())
+                .with("read", backup.read())
+                .withEach(
+                        "snapshots",
+                        backup.doomed(),
+                        snapshot ->
+                                JsonWriter.object().with("id", snapshot.id()).with("time", snapshot.time()));
+    }
+
+    private static JsonWriter.Fields closedPorts(ClosedPorts closed) {
+        return JsonWriter.object()
+                .with("address", closed.host().toString())
+                .with("read", closed.read())
+                .withEach(
+                        "uses",
+                        closed.uses(),
+                        use -> JsonWriter.object().with("user", use.user()).with("ports", use.ports()));
+    }
+
+    private static JsonWriter.Fields otherSwarm(HostContents.OtherSwarm swarm) {
+        return JsonWriter.object()
+                .with("owner", swarm.owner())
+                .with("manager", swarm.manager())
+                .with("services", swarm.services());
+    }
+
+    private static JsonWriter.Fields volume(VolumeImpact volume) {
+        return JsonWriter.object()
+                .with("address", volume.address())
+                .with("action", volume.snapshot().isPresent() ? "restore" : "move")
+                .with("hosts", volume.hosts())
+                .with("bytes", volume.bytes())
+                .with("snapshot", volume.snapshot())
+                .with("services", volume.services())
+                .with("parked", volume.parked());
+    }
+
+    private static JsonWriter.Fields drain(PlanImpact.Drain drain) {
+        return JsonWriter.object().with("address", drain.node().toString()).with("purpose", name(drain.purpose()));
+    }
+
+    private static JsonWriter.Fields service(ServiceImpact service) {
+        return JsonWriter.object()
+                .with("address", service.service().toString())
+                .with("effect", service.effects().getFirst().key())
+                .with("attributes", service.attributes())
+                .withEach("effects", service.effects(), TaskStop::key)
+                .with("managed", service.managed())
+                .withIf(service.rollouts() > 1, "rollouts", service.rollouts())
+                .withIf(
+                        service.gracePeriod().isPresent(),
+                        "grace_period",
+                        service.gracePeriod()
+                                .map(period -> JsonWriter.object()
+                                        .with("seconds", period.length().toSeconds())
+                                        .with("cut_short", period.cutShort())));
+    }
+
+    private static JsonWriter.Fields leftBehind(ServiceImpact service) {
+        return JsonWriter.object().with("address", service.service().toString()).with("volumes", service.leftBehind());
+    }
+
+    private static JsonWriter.Fields quorum(QuorumMargin quorum) {
+        return JsonWriter.object()
+                .with("before", managers(quorum.before()))
+                .with("lowest", managers(quorum.lowest()))
+                .with("step", quorum.step());
+    }
+
+    private static JsonWriter.Fields managers(QuorumMargin.ManagerCount count) {
+        return JsonWriter.object()
+                .with("managers", count.managers())
+                .with("reachable", count.reachable())
+                .with("margin", count.margin());
+    }
+
+    private static JsonWriter.Fields loss(PermanentLoss loss) {
+        return JsonWriter.object()
+                .with("address", loss.address().toString())
+                .with("kind", name(loss.kind()))
+                .with("volumes", loss.volumes());
+    }
+
+    private static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

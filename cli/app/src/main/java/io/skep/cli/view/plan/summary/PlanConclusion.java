@@ -1,0 +1,93 @@
+package io.skep.cli.view.plan.summary;
+
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.view.message.DiagnosticsView;
+import io.skep.plans.core.deferral.Omissions;
+import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.service.image.MovingTags;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Renders the end of a plan, which stands right above the question: what the plan leaves out, the impact, the warnings and the totals. */
+public final class PlanConclusion {
+    private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
+    private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
+
+    private static final int MAX_SERVICES = 5;
+
+    private PlanConclusion() {}
+
+    /** Renders the conclusion. That of a command has no totals, and may be empty. */
+    public static String render(Plan plan, PlanDetail detail, DiagnosticsView diagnostics, TextWidth width) {
+        AnsiStyle style = diagnostics.style();
+        String accepted = detail == PlanDetail.FULL ? acceptances(plan, style) : "";
+        String warnings = diagnostics.warningsOf(plan);
+        if (plan.isCommand()) {
+            return (HookRunsView.render(plan, style, detail) + ImpactView.render(plan, style, detail, width) + warnings)
+                    .stripTrailing();
+        }
+        String omitted = OmissionsView.render(plan.omissions(), style, width);
+        if (plan.isEmpty()) {
+            String sentence = plan.omissions().isEmpty()
+                    ? style.bold(style.green(NO_CHANGES))
+                    : width.wrapMessage(style.bold(sentence(plan)));
+            return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
+        } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
+            return accepted
+                    + warnings
+                    + width.wrapMessage(
+                            style.bold(REFRESH_ONLY) + " Applying it saves the refreshed values to the state.\n");
+        }
+        return omitted + accepted + ImpactView.render(plan, style, detail, width) + warnings + style.bold("Plan: ")
+                + PlanSummary.of(plan).plannedText() + ".\n";
+    }
+
+    /** Returns the sentence that sums up a plan. */
+    public static String sentence(Plan plan) {
+        if (plan.isEmpty()) {
+            return withoutActions(plan.omissions());
+        }
+        return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
+                ? REFRESH_ONLY
+                : "Plan: " + PlanSummary.of(plan).plannedText() + ".";
+    }
+
+    /** The sentence has no name in it, because Markdown shows it unescaped. */
+    private static String withoutActions(Omissions omissions) {
+        if (!omissions.deferred().isEmpty()) {
+            return "Nothing to apply now, and "
+                    + Wording.count(omissions.deferred().size(), "change") + " deferred.";
+        } else if (!omissions.silentHosts().isEmpty()) {
+            return "Nothing to apply now, but "
+                    + Wording.count(omissions.silentHosts().size(), "host") + " could not be checked.";
+        }
+        return omissions.unselected().isEmpty()
+                ? NO_CHANGES
+                : "No changes. -target or -exclude leaves out "
+                        + Wording.count(omissions.unselected().size(), "other change") + ".";
+    }
+
+    private static String movingTags(Plan plan, TextWidth width) {
+        List<String> services = MovingTags.fromStored(plan.metadata().forecasts());
+        return services.isEmpty()
+                ? ""
+                : width.wrapMessage(
+                        "skep did not look for a newer \"latest\" image for "
+                                + Wording.list(services, MAX_SERVICES, ", ")
+                                + ". To deploy one, set `pull_policy: always` in the Compose file, or `resolve_image = \"always\"` in the topology.\n");
+    }
+
+    private static String acceptances(Plan plan, AnsiStyle style) {
+        String lines = plan.acceptances().stream()
+                .map(each ->
+                        "  " + ControlCharacters.escapeName(each.id() + " (" + each.location() + "): " + each.reason())
+                                + "\n")
+                .distinct()
+                .collect(Collectors.joining());
+        return lines.isEmpty() ? "" : style.bold("Accepted warnings") + "\n\n" + lines + "\n";
+    }
+}

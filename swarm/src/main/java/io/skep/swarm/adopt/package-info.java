@@ -1,5 +1,0 @@
-/** Reads a swarm that skep did not create and describes it as a topology, for {@code skep adopt}. Read-only. */
-@NullMarked
-package io.skep.swarm.adopt;
-
-import org.jspecify.annotations.NullMarked;

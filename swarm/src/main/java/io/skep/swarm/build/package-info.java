@@ -1,5 +1,0 @@
-/** Builds images from source and keeps them on the nodes that may run them, without a registry. */
-@NullMarked
-package io.skep.swarm.build;
-
-import org.jspecify.annotations.NullMarked;

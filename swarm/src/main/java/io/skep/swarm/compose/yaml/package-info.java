@@ -1,5 +1,0 @@
-/** The YAML tree of a Compose file, with source locations. */
-@NullMarked
-package io.skep.swarm.compose.yaml;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,178 @@
+package io.skep.swarm.engineapi.document;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** A service, as a manager reports it. A field that the document does not have is an empty string or zero. */
+public record SwarmService(JsonNode json) implements SwarmObject {
+    /** The name of the output that holds the ID. */
+    public static final String ID = "service_id";
+
+    /** Returns all services of the swarm, whoever created them. */
+    public static List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return manager.list(ApiPath.to("/services")).stream()
+                .map(SwarmService::new)
+                .toList();
+    }
+
+    /** Returns the service that has this name, this ID, or an ID with this prefix. */
+    public static Optional<SwarmService> find(EngineReader manager, String nameOrId)
+            throws RemoteException, InterruptedException {
+        return manager.find(ApiPath.to("/services", nameOrId)).map(SwarmService::new);
+    }
+
+    /** Returns the service with exactly this name. */
+    public static Optional<SwarmService> named(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
+        return find(manager, name).filter(service -> service.name().equals(name));
+    }
+
+    /** Returns the service with exactly this name, which a step expects to exist. */
+    public static SwarmService require(EngineReader manager, String name) throws RemoteException, InterruptedException {
+        return named(manager, name)
+                .orElseThrow(
+                        () -> new RemoteException("Service " + name + " no longer exists", /* retryable= */ false));
+    }
+
+    @Override
+    public String id() {
+        return json.path("ID").asString("");
+    }
+
+    @Override
+    public String name() {
+        return spec().path("Name").asString("");
+    }
+
+    @Override
+    public JsonNode labels() {
+        return spec().path("Labels");
+    }
+
+    @Override
+    public Entries outputs() {
+        return ObjectOutputs.toStored(ID, id(), name());
+    }
+
+    public JsonNode spec() {
+        return json.path("Spec");
+    }
+
+    public TaskTemplate template() {
+        return TaskTemplate.of(spec());
+    }
+
+    public ServiceMode mode() {
+        return ServiceMode.of(spec());
+    }
+
+    /** Returns the number of replicas, or empty unless the mode is {@code replicated}. */
+    public Optional<Long> replicas() {
+        JsonNode replicas = spec().at("/Mode/Replicated/Replicas");
+        return replicas.isNumber() ? Optional.of(replicas.asLong()) : Optional.empty();
+    }
+
+    /** Returns how many of the replicas are extra ones, which skep has added for drains. */
+    public long surgeReplicas() {
+        return labels().propertyStream()
+                .filter(label -> label.getKey().startsWith(OwnerLabels.SURGE_PREFIX))
+                .mapToLong(label -> label.getValue().asLong(0))
+                .sum();
+    }
+
+    /** Returns how many tasks of a replicated job must complete. */
+    public long totalCompletions() {
+        return spec().at("/Mode/ReplicatedJob/TotalCompletions").asLong(1);
+    }
+
+    /** Returns the number of a job's latest run. */
+    public long jobIteration() {
+        return json.at("/JobStatus/JobIteration/Index").asLong(0);
+    }
+
+    public Optional<Instant> updatedAt() {
+        return SwarmTask.time(json.path("UpdatedAt"));
+    }
+
+    public String image() {
+        return template().image();
+    }
+
+    /** Returns the image that a rollback would return to. */
+    public String previousImage() {
+        return TaskTemplate.of(json.path("PreviousSpec")).image();
+    }
+
+    /** Returns the ports that the spec asks for. */
+    public List<PortConfig> ports() {
+        return PortConfig.listOf(spec().at("/EndpointSpec/Ports"));
+    }
+
+    /** Returns the ports with the numbers that Swarm has picked. The list is empty until they are allocated. */
+    public List<PortConfig> allocatedPorts() {
+        return PortConfig.listOf(json.at("/Endpoint/Ports"));
+    }
+
+    /** Returns the service's virtual IPs on a network, each with its prefix length. */
+    public List<String> virtualIpsOn(String networkId) {
+        return json.at("/Endpoint/VirtualIPs")
+                .valueStream()
+                .filter(virtualIp -> virtualIp.path("NetworkID").asString("").equals(networkId))
+                .map(virtualIp -> virtualIp.path("Addr").asString(""))
+                .toList();
+    }
+
+    /** Returns {@code stop-first} or {@code start-first}. */
+    public String updateOrder() {
+        return spec().at("/UpdateConfig/Order").asString("stop-first");
+    }
+
+    /** Returns whether an update starts a new task before it stops the old one. */
+    public boolean startsFirst() {
+        return updateOrder().equals("start-first");
+    }
+
+    /** Returns how many tasks an update replaces at once, or 0 for all. */
+    public long updateParallelism() {
+        return spec().at("/UpdateConfig/Parallelism").asLong(1);
+    }
+
+    /** Returns the state of the last rolling update, or an empty string if there was none. */
+    public String updateState() {
+        return json.at("/UpdateStatus/State").asString("");
+    }
+
+    public String updateMessage() {
+        return json.at("/UpdateStatus/Message").asString("");
+    }
+
+    /** Returns whether the swarm is carrying out an update or a rollback. */
+    public boolean isUpdateInProgress() {
+        return Set.of("updating", "rollback_started").contains(updateState());
+    }
+
+    /** Returns whether the last update or rollback was paused, leaving the tasks partly updated. */
+    public boolean isUpdatePaused() {
+        return Set.of("paused", "rollback_paused").contains(updateState());
+    }
+
+    /**
+     * Returns whether some tasks may still have an earlier spec. The next update of any kind
+     * replaces those tasks.
+     */
+    public boolean hasUnfinishedUpdate() {
+        return isUpdateInProgress() || isUpdatePaused();
+    }
+
+    /** Returns whether the last update was paused or rolled back. The swarm keeps that status until the next one. */
+    public boolean hasFailedUpdate() {
+        return isUpdatePaused() || updateState().equals("rollback_completed");
+    }
+}

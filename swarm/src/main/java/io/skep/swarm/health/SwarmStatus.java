@@ -1,0 +1,46 @@
+package io.skep.swarm.health;
+
+import io.skep.plans.resource.RaftQuorum;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The status of a swarm at one moment, as reported by a manager.
+ *
+ * @param queriedHost the name of the manager host that was queried
+ * @param caExpiry the expiry time of the swarm's root CA certificate
+ */
+public record SwarmStatus(
+        String id,
+        String queriedHost,
+        List<NodeStatus> nodes,
+        List<ServiceStatus> services,
+        List<SubnetUsage> subnets,
+        Optional<Instant> caExpiry) {
+    public SwarmStatus {
+        nodes = List.copyOf(nodes);
+        services = List.copyOf(services);
+        subnets = List.copyOf(subnets);
+    }
+
+    /** Returns the number of managers. */
+    public long managerCount() {
+        return nodes.stream().filter(NodeStatus::manager).count();
+    }
+
+    /** Returns the number of reachable managers. */
+    public long reachableManagerCount() {
+        return nodes.stream()
+                .filter(NodeStatus::manager)
+                .filter(NodeStatus::reachable)
+                .count();
+    }
+
+    /**
+     * Returns how many more managers can fail without losing quorum. The result is negative if quorum is already lost.
+     */
+    public long quorumMargin() {
+        return RaftQuorum.of(managerCount()).margin(reachableManagerCount());
+    }
+}

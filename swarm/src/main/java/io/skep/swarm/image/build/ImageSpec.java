@@ -1,0 +1,165 @@
+package io.skep.swarm.image.build;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.context.BuildContext;
+import io.skep.swarm.image.context.FileNames;
+import io.skep.swarm.image.context.PreloadArchive;
+import io.skep.swarm.image.transfer.EngineLocation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+
+/**
+ * The spec of an image, from which its name is derived. A {@code raw} component holds a field as it is, to tell whether it
+ * is unknown or sensitive.
+ */
+record ImageSpec(
+        MaybeKnown<String> context,
+        MaybeKnown<String> dockerfile,
+        PartlyKnown<Map<String, String>> args,
+        PartlyKnown<Map<String, String>> secrets,
+        MaybeKnown<String> target,
+        MaybeKnown<String> platform,
+        @Named("build_host") MaybeKnown<String> buildHostReference,
+        MaybeKnown<Long> cacheLimit,
+        PartlyKnown<List<String>> preload,
+        String contextDigest,
+        Optional<String> repository,
+        boolean simulated,
+        @Named("args") Value rawArgs,
+        @Named("secrets") Value rawSecrets) {
+    private static final SpecReader<ImageSpec> READER = SpecReader.of(ImageSpec.class, ImageSchema.RESOURCE);
+    private static final int TAG_LENGTH = 12;
+
+    static ImageSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    /** Returns the start of the name of every image of a topology. */
+    static String namespace(Ownership ownership) {
+        return ImageName.BUILT_PREFIX + pathComponent(ownership.topology()) + "/";
+    }
+
+    static String repository(Ownership ownership, Address address) {
+        return namespace(ownership) + pathComponent(address.dashedName());
+    }
+
+    private static String pathComponent(String text) {
+        String component = text.toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]{2,}|[^a-z0-9_]", "-")
+                .replaceAll("^[_-]|[_-]$", "");
+        return component.isEmpty() ? "image" : component;
+    }
+
+    static boolean isSensitive(Value args, String name) {
+        return OpaqueValues.containsSecret(args instanceof Entries entries ? entries.get(name) : args);
+    }
+
+    Optional<Address> buildHost() {
+        return buildHostReference.known().map(host -> Address.parseReference(Kinds.HOST, host));
+    }
+
+    EngineLocation builder() {
+        return simulated
+                ? EngineLocation.SIMULATED
+                : buildHost().map(EngineLocation::of).orElse(EngineLocation.LOCAL);
+    }
+
+    BuildContext files(Path directory) throws IOException {
+        return BuildContext.read(FileNames.resolve(directory, context.get()), dockerfile.get());
+    }
+
+    /** Returns the digest of a context as the spec holds it. */
+    static String shortDigest(BuildContext files) throws IOException {
+        return shorten(files.digest());
+    }
+
+    static String shorten(String contextDigest) {
+        return contextDigest.substring(0, 2 * TAG_LENGTH);
+    }
+
+    /**
+     * Returns the digest of a context that needs BuildKit. Earlier releases of skep built such a context with the
+     * legacy builder, and used the plain digest. A different digest keeps skep from taking one of those images for the
+     * BuildKit build.
+     */
+    static String withBuildKit(String digest) {
+        return Sha256.hex("buildkit " + digest).substring(0, digest.length());
+    }
+
+    /** Describes what makes BuildKit necessary, if anything does. */
+    Optional<String> buildKitFeature(BuildContext files) throws IOException {
+        return files.buildKitFeature(keys(rawArgs))
+                .or(() -> Optional.of("build secrets")
+                        .filter(_ -> !keys(rawSecrets).isEmpty()));
+    }
+
+    /** Returns the keys of a map, even if it is sensitive as a whole. */
+    static Set<String> keys(Value value) {
+        return Values.revealed(value) instanceof Entries map ? map.entries().keySet() : Set.of();
+    }
+
+    List<PreloadArchive> archives(Path directory) throws IOException {
+        List<PreloadArchive> archives = new ArrayList<>();
+        for (String path : preload().known()) {
+            archives.add(PreloadArchive.read(FileNames.resolve(directory, path)));
+        }
+        return archives;
+    }
+
+    /** Returns a digest of the images in the archives, or an empty string if there are no archives. */
+    static String digestOf(List<PreloadArchive> archives) {
+        String manifests = archives.stream().map(PreloadArchive::manifest).collect(Collectors.joining());
+        return archives.isEmpty() ? "" : Sha256.hex(manifests);
+    }
+
+    /**
+     * Returns the image's name, whose tag is a hash of the build's inputs. Empty while an input is
+     * unknown. Do not change what is hashed: every user's images would be rebuilt.
+     *
+     * <p>Sensitive arguments are hashed through a salted digest, so that the name does not help to
+     * guess them. Of the build secrets, only the IDs are hashed.
+     *
+     * @param revision how often the user has forced a rebuild
+     */
+    Optional<ImageName> name(String preloadDigest, long revision, SecretDigest digests) {
+
+        if (!args.isComplete() || OpaqueValues.isUnknown(Values.revealed(rawSecrets)) || target.isUnknown()) {
+            return Optional.empty();
+        }
+        ArrayNode inputs = EngineJson.array().add(preloadDigest).add(revision);
+        // Without a platform the builder decides the architecture, so another builder must not reuse the old build.
+        inputs.add(contextDigest)
+                .add(target.require().orElse(""))
+                .add(platform.known().or(buildHostReference::known).orElse(""));
+        if (OpaqueValues.containsSecret(rawArgs)) {
+            inputs.add(digests.of(OpaqueValues.reveal(rawArgs)));
+        } else {
+            args.known().forEach(inputs.addObject()::put);
+        }
+        keys(rawSecrets).forEach(inputs::add);
+        String tag = Sha256.hex(EngineJson.write(inputs)).substring(0, TAG_LENGTH);
+        return repository.map(prefix -> new ImageName(prefix + ":" + tag));
+    }
+}

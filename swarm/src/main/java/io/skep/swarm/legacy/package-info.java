@@ -1,8 +1,0 @@
-/**
- * Legacy (standalone) Swarm, which predates swarm mode: a manager and agents that run as containers, as docker-machine
- * created them.
- */
-@NullMarked
-package io.skep.swarm.legacy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package io.skep.swarm.node.outage;
+
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.Exemption;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.node.drain.TaskSurvey;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/**
+ * Refuses the drains of a command if they would leave a service short of tasks, or take out a manager that the swarm cannot spare.
+ * An apply is not refused for that: it has no {@link TaskSurvey}, and its steps warn instead.
+ */
+final class UnbearableDrains {
+    private final PlanContext context;
+    private final Optional<TaskSurvey> survey;
+
+    UnbearableDrains(PlanContext context) {
+        this.context = context;
+        this.survey = context.survey(TaskSurvey.class);
+    }
+
+    /** Returns the error for the first drain that the swarm cannot bear. */
+    Optional<Diagnostic> check() {
+        if (survey.isEmpty() || context.isExempt(Exemption.MISSING_TASKS)) {
+            return Optional.empty();
+        }
+        return checkLasting(CommandTurns.drained(context, DrainPurpose.AVAILABILITY))
+                .or(() -> CommandTurns.drained(context, DrainPurpose.RESTART).stream()
+                        .flatMap(node -> checkRestart(node).stream())
+                        .findFirst());
+    }
+
+    /** Returns whether the services keep their tasks if these turns run {@code batch} at a time. */
+    boolean allowsBatches(List<Turn> turns, int batch) {
+        return survey.isEmpty()
+                || turns.stream()
+                        .map(Turn::node)
+                        .gather(Gatherers.windowFixed(batch))
+                        .allMatch(nodes -> shortfalls(nodes).isEmpty());
+    }
+
+    private Optional<Diagnostic> checkLasting(List<Address> nodes) {
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean powersOff =
+                !context.effects().subjects(Effect.StopsMachine.class).isEmpty();
+        return refusal(
+                nodes,
+                missingManagers(nodes).map(List::of).orElseGet(() -> shortfalls(nodes)),
+                powersOff
+                        ? "To drain the nodes anyway, run `skep drain` with -force first."
+                        : "To drain anyway, run the command again with -force.");
+    }
+
+    private Optional<Diagnostic> checkRestart(Address node) {
+        return NodeSpec.desired(context, node).isDrained()
+                ? Optional.empty()
+                : refusal(
+                        List.of(node),
+                        shortfalls(List.of(node)),
+                        "To accept that those tasks are down until the host is back, run the command again with -force.");
+    }
+
+    private List<String> shortfalls(List<Address> nodes) {
+        return survey.orElseThrow().shortfalls(ids(nodes), ids(context.effects().subjects(Effect.ActivatesNode.class)));
+    }
+
+    /** A drain costs no vote. But a manager is drained for work on it, which the quorum could not bear. */
+    private Optional<String> missingManagers(List<Address> nodes) {
+        PlannedQuorum quorum = PlannedQuorum.observed(context);
+        PlannedQuorum inService = quorum.withDown(nodes);
+        List<Address> silent = quorum.managers().stream()
+                .filter(manager -> context.reachability(manager.host()).isSilent()
+                        || context.reachability(manager.host()).isStopped())
+                .filter(manager -> !nodes.contains(manager))
+                .toList();
+        return silent.isEmpty() || inService.holds()
+                ? Optional.empty()
+                : Optional.of("there is no answer from " + names(silent) + ", so only "
+                        + inService.reachable().size() + " of "
+                        + quorum.managers().size() + " managers would stay in service");
+    }
+
+    private List<String> ids(Collection<Address> nodes) {
+        return nodes.stream()
+                .flatMap(node -> NodeOutputs.of(context.storedOutputs(node)).nodeId().stream())
+                .toList();
+    }
+
+    private static Optional<Diagnostic> refusal(List<Address> nodes, List<String> reasons, String hint) {
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Diagnostic.error(
+                                "The swarm cannot spare " + names(nodes),
+                                "Nothing was changed: " + String.join("; ", reasons) + ".")
+                        .withHint(hint));
+    }
+
+    private static String names(List<Address> nodes) {
+        return nodes.stream().map(Address::label).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,170 @@
+package io.skep.swarm.service.image;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.image.Platform;
+import io.skep.swarm.image.build.ImageSchema;
+import io.skep.swarm.image.build.ImageType;
+import io.skep.swarm.image.build.NodeImagesType;
+import io.skep.swarm.service.placement.Constraint;
+import io.skep.swarm.service.placement.NodeAttributes;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Decides from the topology alone which nodes may run each built image. A node goes without an image only if the
+ * topology proves that the constraints of every service that uses the image exclude the node.
+ */
+public final class ImagePlacement {
+    private final SortedMap<Address, Resource> resources;
+    private final List<Address> nodes;
+    private final Map<Address, NodeView> documents = new HashMap<>();
+    private final Map<Address, Placement> placements = new HashMap<>();
+
+    public ImagePlacement(SortedMap<Address, Resource> resources) {
+        this.resources = resources;
+        this.nodes = ofKind(Kinds.NODE).stream().map(Resource::address).toList();
+    }
+
+    /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
+    public static void applyTo(SortedMap<Address, Resource> resources) {
+        if (!resources
+                .subMap(Address.lowerBound(ImageType.KIND), Address.upperBound(ImageType.KIND))
+                .isEmpty()) {
+            new ImagePlacement(resources).placeAll();
+        }
+    }
+
+    /** Returns the nodes that may run a service. */
+    public List<Address> nodesFor(Resource service) {
+        return nodes.stream().filter(node -> mayRun(node, service)).toList();
+    }
+
+    private void placeAll() {
+        List<Resource> hosts = ofKind(Kinds.HOST);
+        boolean simulated = !hosts.isEmpty()
+                && hosts.stream()
+                        .allMatch(host -> HostOutputs.of(host.spec()).driver().equals(Optional.of("simulated")));
+        Map<Address, List<Resource>> usersByImage = new HashMap<>();
+        for (Resource service : ofKind(Kinds.SERVICE)) {
+            ImageType.referencedBy(service.spec())
+                    .forEach(image -> usersByImage
+                            .computeIfAbsent(image, _ -> new ArrayList<>())
+                            .add(service));
+        }
+        for (Resource image : ofKind(ImageType.KIND)) {
+            if (simulated) {
+                resources.put(
+                        image.address(), image.withSpec(image.spec().with(ImageSchema.SIMULATED, Values.bool(true))));
+            }
+            List<Resource> users = usersByImage.getOrDefault(image.address(), List.of());
+            for (Address node : nodes) {
+                List<Resource> allowed =
+                        users.stream().filter(service -> mayRun(node, service)).toList();
+                if (users.isEmpty() || !allowed.isEmpty()) {
+                    place(image, node, allowed);
+                }
+            }
+        }
+    }
+
+    /**
+     * Adds an image to a node's {@code node_images} resource.
+     *
+     * @param services the services that use the image and may run on the node; empty if no service
+     *     uses the image
+     */
+    private void place(Resource image, Address node, List<Resource> services) {
+        Address address = node.as(NodeImagesType.KIND);
+        Resource holder = resources.getOrDefault(
+                address,
+                new Resource(
+                        address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), image.location()));
+        String key = image.address().toString();
+        Entries spec = withEntry(holder.spec(), NodeImagesType.IMAGES, key, ImageType.nameOf(image.address()));
+        List<List<String>> limits = services.stream().map(this::architectures).toList();
+        if (!limits.isEmpty() && limits.stream().noneMatch(List::isEmpty)) {
+            List<String> allowed =
+                    limits.stream().flatMap(List::stream).distinct().sorted().toList();
+            spec = withEntry(spec, NodeImagesType.ARCHITECTURES, key, Values.texts(allowed));
+        }
+        resources.put(address, holder.withSpec(spec));
+        addDependency(address, image.address());
+        addDependency(node, address);
+        services.forEach(service -> addDependency(service.address(), address));
+    }
+
+    /** Returns a spec with one more entry in an attribute that is a map. */
+    public static Entries withEntry(Entries spec, String attribute, String key, Value value) {
+        return spec.with(attribute, Values.entriesOf(spec, attribute).with(key, value));
+    }
+
+    private void addDependency(Address dependent, Address dependency) {
+        resources.computeIfPresent(dependent, (_, resource) -> {
+            SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
+            dependencies.add(dependency);
+            return new Resource(dependent, resource.spec(), dependencies, resource.location());
+        });
+    }
+
+    /** Returns the architectures to which a service is limited, or none if it may run on any. */
+    private List<String> architectures(Resource service) {
+        return Stream.concat(
+                        ServiceSpec.of(service.spec()).platforms().known().stream(),
+                        constraints(service)
+                                .filter(constraint -> constraint.mustEqual()
+                                        && constraint.key().equalsIgnoreCase("node.platform.arch"))
+                                .map(constraint -> "linux/" + constraint.expected()))
+                .map(platform -> Platform.parse(platform).architecture())
+                .toList();
+    }
+
+    private Stream<Constraint> constraints(Resource service) {
+        return placements.computeIfAbsent(service.address(), _ -> Placement.of(service.spec())).constraints().stream();
+    }
+
+    private boolean mayRun(Address node, Resource service) {
+        return constraints(service).noneMatch(constraint -> excludes(constraint, node));
+    }
+
+    private boolean excludes(Constraint constraint, Address node) {
+        // An == constraint excludes the node only if some declared node is certain to match it. If
+        // none is, the label or host name must come from outside the topology, so any node may have
+        // it.
+        return !constraint.mayMatch(document(node))
+                && (!constraint.mustEqual()
+                        || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));
+    }
+
+    private NodeView document(Address node) {
+        return documents.computeIfAbsent(
+                node, _ -> NodeAttributes.declared(spec(node.host()), spec(node.engine()), spec(node)));
+    }
+
+    private Entries spec(Address address) {
+        Resource resource = resources.get(address);
+        return resource == null ? Entries.NONE : resource.spec();
+    }
+
+    private List<Resource> ofKind(String kind) {
+        return List.copyOf(resources
+                .subMap(Address.lowerBound(kind), Address.upperBound(kind))
+                .values());
+    }
+}

@@ -1,0 +1,68 @@
+package io.skep.swarm.service.task;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.manager.HostLookup;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Selects the tasks of the given services on the given hosts. An empty set matches all services or all hosts. */
+public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
+    public TaskFilter {
+        services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
+        hosts = Collections.unmodifiableSortedSet(new TreeSet<>(hosts));
+    }
+
+    /**
+     * Parses command-line arguments. Each is a name or an address, such as {@code web}, {@code service.web} or {@code
+     * host.worker["delta"]}.
+     */
+    public static TaskFilter parse(TaskListing listing, ReadContext context, Collection<String> args) {
+        SortedSet<String> services = new TreeSet<>();
+        SortedSet<Address> hosts = new TreeSet<>();
+        Collection<Address> knownHosts = context.outputs(Kinds.HOST).keySet();
+        for (String arg : args) {
+            Optional<String> service = findService(listing.services(), arg);
+            if (service.isPresent()) {
+                services.add(service.get());
+            } else {
+                hosts.add(
+                        HostLookup.find(context, arg).orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
+            }
+        }
+        return new TaskFilter(services, hosts);
+    }
+
+    /** Finds a service by its name in the swarm or, failing that, by its address. */
+    public static Optional<String> findService(Collection<String> services, String arg) {
+        if (services.contains(arg)) {
+            return Optional.of(arg);
+        }
+        return arg.contains("service.")
+                ? Optional.of(ObjectNames.dockerName(Address.parse(arg))).filter(services::contains)
+                : Optional.empty();
+    }
+
+    private static UserError notFound(String arg, Collection<String> services, Collection<Address> hosts) {
+        return new UserError("No service or host is named " + arg + ". Services: "
+                + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: "
+                + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
+    }
+
+    /** Returns the tasks that match this filter. */
+    public List<TaskInfo> apply(List<TaskInfo> tasks) {
+        return tasks.stream()
+                .filter(task -> services.isEmpty() || services.contains(task.service()))
+                .filter(task -> hosts.isEmpty()
+                        || task.host().filter(host -> hosts.contains(host)).isPresent())
+                .toList();
+    }
+}

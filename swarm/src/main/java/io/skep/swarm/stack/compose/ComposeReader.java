@@ -1,0 +1,331 @@
+package io.skep.swarm.stack.compose;
+
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.Inspection;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.UserFiles;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
+import io.skep.plans.warning.WarningType;
+import io.skep.swarm.stack.compose.variables.EnvFile;
+import io.skep.swarm.stack.compose.variables.FileVariable;
+import io.skep.swarm.stack.compose.variables.Interpolation;
+import io.skep.swarm.stack.compose.yaml.ComposeYamlReader;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.warning.StackWarnings;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the Compose files and env files of one stack. A file that cannot be read is reported as a diagnostic at the
+ * location that references it. Not thread-safe.
+ */
+public final class ComposeReader {
+
+    private static final int MAX_LISTED_LINES = 20;
+    private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r[^\r\n]");
+
+    private final Set<String> reportedWarnings = new TreeSet<>();
+    private final Beside files;
+    private final Diagnostics diagnostics;
+    private final TreeSet<String> reportedUnsetVariables = new TreeSet<>();
+
+    private final Set<String> namesInEnvFiles = new TreeSet<>();
+    private final DeployDifferences differences;
+
+    /** The sensitive variables of the env files, while {@link #withSensitive} reads those files again. */
+    private final Set<String> fileSecrets = new TreeSet<>();
+
+    public ComposeReader(Beside files, Diagnostics diagnostics, DeployDifferences differences) {
+        this.files = files;
+        this.diagnostics = diagnostics;
+        this.differences = differences;
+    }
+
+    public DeployDifferences differences() {
+        return differences;
+    }
+
+    Path path(String relativePath) {
+        return files.path(relativePath);
+    }
+
+    public Diagnostics diagnostics() {
+        return diagnostics;
+    }
+
+    /**
+     * Reads a Compose file, interpolates its variables and makes its paths relative to the topology directory. Returns
+     * empty if the file cannot be read.
+     *
+     * @param directory the directory that the file's paths are relative to
+     * @param location the location that references the file
+     */
+    Optional<Mapping> readComposeFile(String path, String directory, ComposeVariables variables, SourceRange location) {
+        try {
+            SourceFile file = files.document(path);
+            return ComposeYamlReader.read(file, diagnostics)
+                    .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences)
+                            .interpolate(parsed))
+                    .map(new FilePaths(directory)::rebaseAll);
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the sensitive variables that are set neither in {@code variables} nor in an env file
+     * that was read. Returns none in the language server, which leaves such values unknown (see
+     * {@link Inspection}).
+     */
+    public List<String> unsetVariables(List<String> sensitive, ComposeVariables variables) {
+        return sensitive.stream()
+                .filter(name ->
+                        !namesInEnvFiles.contains(name) && variables.text(name).isEmpty())
+                .filter(_ -> !Inspection.leavesUnknown())
+                .distinct()
+                .toList();
+    }
+
+    /** How an env file is used, which determines how it is parsed. */
+    public enum EnvFormat {
+        /** Variables for interpolation, such as {@code .env}. */
+        INTERPOLATION,
+        /** A service's {@code env_file}. */
+        SERVICE,
+        /** A service's {@code env_file} with {@code format: raw}. */
+        RAW
+    }
+
+    /**
+     * Reads the variables of an env file. Returns empty if the file cannot be read. A missing file is an error only if
+     * it is required.
+     *
+     * @param earlierVariables looks up the variables of the preceding env files
+     */
+    public Optional<EnvFile.Parsed> readEnvFile(
+            String path,
+            EnvFormat format,
+            boolean required,
+            ComposeVariables environment,
+            Function<String, Optional<String>> earlierVariables,
+            SourceRange location) {
+        try {
+            String text = readText(path, location);
+            Matcher carriageReturn = LONE_CARRIAGE_RETURN.matcher(text);
+            if (carriageReturn.find()) {
+                int line = 1
+                        + (int) text.chars()
+                                .limit(carriageReturn.start())
+                                .filter(character -> character == '\n')
+                                .count();
+                warn(
+                        StackWarnings.ENV_FILE_MALFORMED,
+                        path,
+                        Set.of(line),
+                        "a carriage return without a line feed does not end the line. Save the file with LF or CRLF.",
+                        location);
+            }
+            EnvFile.Parsed parsed = format == EnvFormat.RAW
+                    ? EnvFile.readRaw(text, environment::text, environment.unknowns())
+                    : EnvFile.read(
+                            text,
+                            environment::text,
+                            earlierVariables,
+                            environment.unknowns(),
+                            environment.dialect(),
+                            fileSecrets);
+            warn(
+                    StackWarnings.VARIABLE_NOT_SET,
+                    path,
+                    parsed.unsetLines(),
+                    "a dollar sign is followed by the name of a variable that is not set. For a literal dollar sign, write $$.",
+                    location);
+            warn(
+                    StackWarnings.ENV_FILE_MALFORMED,
+                    path,
+                    parsed.literalLines(),
+                    "docker compose rejects this, so skep takes the value literally, with its quotes. Escape a quote inside a value with a backslash.",
+                    location);
+            if (format == EnvFormat.SERVICE) {
+                warn(
+                        StackWarnings.DIFFERS_FROM_STACK_DEPLOY,
+                        path,
+                        parsed.interpretedLines(),
+                        "skep interprets quotes, comments, spaces, colons and variables as docker compose does, while"
+                                + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
+                        location);
+            }
+            namesInEnvFiles.addAll(parsed.variables().keySet());
+            return Optional.of(parsed);
+        } catch (NoSuchFileException missing) {
+            if (required) {
+                reportUnreadable(path, missing, location);
+            }
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
+        } catch (Interpolation.InterpolationException e) {
+            Diagnostic error = Diagnostic.error("Invalid env file", path + ": " + e.detail(), location);
+            diagnostics.add(
+                    format == EnvFormat.SERVICE
+                            ? error.withHint(
+                                    "To take every line literally, as docker stack deploy does, set \"format: raw\".")
+                            : error);
+        }
+        return Optional.empty();
+    }
+
+    private String readText(String path, SourceRange location) throws IOException {
+        byte[] bytes = files.bytes(path);
+        try {
+            return UserFiles.decode(bytes);
+        } catch (UserFiles.InvalidEncodingException invalid) {
+            warn(
+                    StackWarnings.ENV_FILE_MALFORMED,
+                    path,
+                    Set.of(invalid.line()),
+                    "bytes that are not valid UTF-8 are replaced. Save the file as UTF-8.",
+                    location);
+            return UserFiles.decodeLeniently(bytes);
+        }
+    }
+
+    /**
+     * Reports a warning about lines of a file, once per file and problem. The message gives only the line numbers,
+     * because the lines may contain passwords.
+     */
+    private void warn(WarningType type, String path, Set<Integer> lines, String detail, SourceRange location) {
+        if (!lines.isEmpty() && reportedWarnings.add(detail + ":" + path)) {
+            String numbers =
+                    lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
+            String more = lines.size() > MAX_LISTED_LINES ? " and more" : "";
+            diagnostics.add(type.at(
+                    location,
+                    path + ", " + Wording.plural(lines.size(), "line") + " " + numbers + more + ": " + detail));
+        }
+    }
+
+    /** Returns the variables extended by those of env files, which have the lowest precedence. Later files win. */
+    public ComposeVariables withEnvFiles(
+            ComposeVariables variables, List<String> paths, boolean required, SourceRange location) {
+        Map<String, FileVariable> found = new TreeMap<>();
+        for (String path : paths) {
+            found.putAll(readFileVariables(path, required, variables, found, location));
+        }
+        return variables.withFallback(found);
+    }
+
+    /** Adds the variables of env files, and makes the variables with these names sensitive. */
+    ComposeVariables withSensitive(
+            ComposeVariables variables,
+            List<String> sensitive,
+            UnaryOperator<ComposeVariables> addEnvFiles,
+            SourceRange location) {
+        ComposeVariables plain = addEnvFiles.apply(variables);
+        if (sensitive.isEmpty() || diagnostics.hasErrors()) {
+            return plain;
+        }
+        Map<String, Value> secrets = new TreeMap<>();
+        for (String name : sensitive) {
+            if (plain.text(name).orElse("").isEmpty()) {
+                continue;
+            }
+            FileVariable inFile = plain.dotEnv().get(name);
+            if (inFile != null && plain.isFromFile(name)) {
+                asSecret(inFile, location).ifPresent(secret -> secrets.put(name, secret));
+            } else {
+                plain.asSecret(name).ifPresent(secret -> secrets.put(name, secret));
+            }
+        }
+        // Read .env again, now with the secrets. Its other variables may interpolate them, and so
+        // become sensitive too.
+        if (variables.followsCompose()) {
+            secrets.keySet().stream().filter(plain::isFromFile).forEach(fileSecrets::add);
+        }
+        ComposeVariables hidden = addEnvFiles.apply(variables.withBlockVariables(secrets));
+        fileSecrets.clear();
+        return hidden;
+    }
+
+    /** Returns a variable of an env file as a secret. Reports an error if apply could not read it from the file again. */
+    public Optional<Value> asSecret(String path, String name, String text, SourceRange location) {
+        return readBytes(path, location)
+                .flatMap(bytes ->
+                        asSecret(new FileVariable(path, UserFiles.decodeLeniently(bytes), name, text), location));
+    }
+
+    private Optional<Value> asSecret(FileVariable variable, SourceRange location) {
+        Optional<Value> secret =
+                variable.source().map(source -> new Value.Secret(Values.text(variable.text()), source));
+        if (secret.isEmpty()) {
+            diagnostics.add(
+                    Diagnostic.error(
+                                    "Sensitive value not allowed",
+                                    variable.path() + ": the sensitive variable " + variable.name()
+                                            + " must be set once, on one line, to a value that uses no other variable.",
+                                    location)
+                            .withHint(
+                                    "If the value interpolates a password, list that variable instead. To keep a dollar sign or a backslash as it is, put the value in single quotes."));
+        }
+        return secret;
+    }
+
+    /** Reads the variables of an env file, each with the information needed to read its value again during apply. */
+    private Map<String, FileVariable> readFileVariables(
+            String path,
+            boolean required,
+            ComposeVariables environment,
+            Map<String, FileVariable> earlier,
+            SourceRange location) {
+        Function<String, Optional<String>> earlierText =
+                name -> Optional.ofNullable(earlier.get(name)).map(FileVariable::text);
+        Map<String, FileVariable> result = new TreeMap<>();
+        readEnvFile(path, EnvFormat.INTERPOLATION, required, environment, earlierText, location)
+                .ifPresent(parsed -> readBytes(path, location).ifPresent(bytes -> {
+                    String text = UserFiles.decodeLeniently(bytes);
+                    parsed.variables()
+                            .forEach((name, value) -> result.put(name, new FileVariable(path, text, name, value)));
+                }));
+        return result;
+    }
+
+    /** Returns the content of a file, or reports an error and returns empty if it cannot be read. */
+    public Optional<byte[]> readBytes(String path, SourceRange location) {
+        try {
+            return Optional.of(files.bytes(path));
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
+            return Optional.empty();
+        }
+    }
+
+    private void reportUnreadable(String path, IOException cause, SourceRange location) {
+        String detail = switch (cause) {
+            case IOException _
+            when path.contains("\n") ->
+                "This is the text of a file, but its path is needed. Write the path without file(), as in \"compose.yaml\".";
+            case NoSuchFileException _ -> "File " + path + " does not exist.";
+            case UserFiles.InvalidEncodingException invalid ->
+                "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
+            default -> "Failed to read " + path + ": " + UserFiles.reason(cause) + ".";
+        };
+        diagnostics.error("Cannot read file", detail, location);
+    }
+}

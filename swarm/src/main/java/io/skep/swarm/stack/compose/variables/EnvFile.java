@@ -1,0 +1,272 @@
+package io.skep.swarm.stack.compose.variables;
+
+import io.skep.swarm.stack.compose.variables.Interpolation.InterpolationException;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses env files: {@code .env} and the files listed in {@code env_file}. Performs no I/O.
+ *
+ * <p>A line has the form {@code NAME=value}, optionally preceded by {@code export}. Values in single quotes are
+ * literal except for an escaped quote, and all others are interpolated. {@code #} starts a comment. A name without a value inherits its value from
+ * the environment.
+ */
+public final class EnvFile {
+
+    private static final String SPACE = "[ \\t\\x0B\\f\\x85\\xA0]";
+    private static final Pattern ASSIGNMENT_PREFIX =
+            Pattern.compile("_*(?:export_+)?([^\\s=:]+)_*(?:[=:]_*)?".replace("_", SPACE));
+
+    /** What Compose accepts after a closing quote: nothing, a comment, or the next variable. */
+    private static final Pattern AFTER_QUOTE =
+            Pattern.compile("(?sU)\\s*(?:#.*|(?:export\\s+)?[\\w.\\[\\]-]+\\s*(?:[=:].*)?)?");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
+
+    /**
+     * The result of parsing an env file.
+     *
+     * @param unsetLines the lines that refer to a variable that is not set
+     * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads
+     *     differently
+     * @param inheritedNames the variables whose last definition is a name without a value
+     * @param literalLines the lines with text after a closing quote, whose values are taken literally
+     */
+    public record Parsed(
+            SequencedMap<String, String> variables,
+            Set<Integer> unsetLines,
+            Set<Integer> interpretedLines,
+            Set<String> inheritedNames,
+            Set<Integer> literalLines) {}
+
+    private static final int MAX_VARIABLES = 100_000;
+
+    private final String text;
+    private final Function<String, Optional<String>> environment;
+    private final SequencedMap<String, String> variables = new LinkedHashMap<>();
+    private final Set<Integer> unsetLines = new TreeSet<>();
+    private final Set<Integer> interpretedLines = new TreeSet<>();
+    private final Set<String> inheritedNames = new TreeSet<>();
+    private final Set<Integer> literalLines = new TreeSet<>();
+    private final Function<String, Optional<String>> earlierVariables;
+
+    private final UnknownMarks unknowns;
+    private final ComposeDialect dialect;
+    private final Set<String> fileSecrets;
+    private long expandedLength;
+    private int position;
+    private int lineNumber = 1;
+
+    private EnvFile(
+            String text,
+            Function<String, Optional<String>> environment,
+            Function<String, Optional<String>> earlierVariables,
+            UnknownMarks unknowns,
+            ComposeDialect dialect,
+            Set<String> fileSecrets) {
+
+        this.text = text.replace("\r\n", "\n");
+        this.environment = environment;
+        this.earlierVariables = earlierVariables;
+        this.unknowns = unknowns;
+        this.dialect = dialect;
+        this.fileSecrets = fileSecrets;
+    }
+
+    /**
+     * Parses an env file and returns its variables in file order. Error messages contain a line number but never a
+     * value.
+     *
+     * @param earlierVariables looks up the variables of the preceding env files, which values may refer to
+     * @param fileSecrets the names that {@code environment} has only in order to hide what an env file sets
+     */
+    public static Parsed read(
+            String text,
+            Function<String, Optional<String>> environment,
+            Function<String, Optional<String>> earlierVariables,
+            UnknownMarks unknowns,
+            ComposeDialect dialect,
+            Set<String> fileSecrets)
+            throws InterpolationException {
+        return new EnvFile(text, environment, earlierVariables, unknowns, dialect, fileSecrets).parse(false);
+    }
+
+    /** Parses an env file with {@code format: raw}, in which everything after the equals sign is literal. */
+    public static Parsed readRaw(String text, Function<String, Optional<String>> environment, UnknownMarks unknowns)
+            throws InterpolationException {
+        return new EnvFile(text, environment, _ -> Optional.empty(), unknowns, ComposeDialect.STACK, Set.of())
+                .parse(true);
+    }
+
+    private Parsed parse(boolean raw) throws InterpolationException {
+        while (position < text.length()) {
+            int start = position;
+            int end = endOfLine(position);
+            String line = text.substring(position, end).stripLeading();
+            if (line.startsWith("\uFEFF") || line.indexOf('\0') >= 0) {
+                throw new InterpolationException("Line " + lineNumber
+                        + " has a byte order mark or a NUL character, as if text in another encoding had been appended."
+                        + " Save the file as UTF-8.");
+            }
+            if (line.isEmpty() || line.startsWith("#")) {
+                position = end + 1;
+            } else if (raw) {
+                parseRawLine(line);
+                position = end + 1;
+            } else {
+                parseLine(line, end);
+            }
+            if (variables.size() > MAX_VARIABLES) {
+                throw new InterpolationException(
+                        "An env file can contain at most 100,000 variables. Remove the ones that are not needed.");
+            }
+            for (int index = start; index < Math.min(position, text.length()); index++) {
+                lineNumber += text.charAt(index) == '\n' ? 1 : 0;
+            }
+        }
+        return new Parsed(variables, unsetLines, interpretedLines, inheritedNames, literalLines);
+    }
+
+    private void parseRawLine(String line) throws InterpolationException {
+        int equals = line.indexOf('=');
+        if (equals == 0) {
+            throw new InterpolationException(
+                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+        }
+        if (equals < 0) {
+            inherit(line.strip());
+        } else {
+            set(line.substring(0, equals), line.substring(equals + 1));
+        }
+    }
+
+    /** Hiding a variable must not make it known before the line that sets it. */
+    private Optional<String> fromEnvironment(String name) {
+        boolean isSetLater = fileSecrets.contains(name)
+                && !variables.containsKey(name)
+                && earlierVariables.apply(name).isEmpty();
+        return isSetLater ? Optional.empty() : environment.apply(name);
+    }
+
+    private void inherit(String name) {
+        fromEnvironment(name).ifPresent(value -> {
+            variables.put(name, value);
+            inheritedNames.add(name);
+        });
+    }
+
+    private void set(String name, String value) {
+        variables.put(name, value);
+        inheritedNames.remove(name);
+    }
+
+    private void parseLine(String line, int end) throws InterpolationException {
+        Matcher prefix = ASSIGNMENT_PREFIX.matcher(text).region(position, end);
+        if (!prefix.lookingAt()) {
+            throw new InterpolationException(
+                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+        }
+        String name = prefix.group(1);
+        String prefixText = prefix.group();
+        position = prefix.end();
+        if (prefixText.indexOf('=') < 0 && prefixText.indexOf(':') < 0) {
+            if (position < end) {
+                throw new InterpolationException("Line " + lineNumber
+                        + " does not have the form NAME=value. Correct it, or comment it out with #.");
+            }
+            inherit(name);
+            position = end + 1;
+        } else {
+            String value = parseValue(end);
+            set(name, value);
+            if (!line.equals(name + "=" + value)) {
+                interpretedLines.add(lineNumber);
+            }
+        }
+    }
+
+    /** Parses a value and moves past it. */
+    private String parseValue(int end) throws InterpolationException {
+        char first = position < end ? text.charAt(position) : '\n';
+        if (first == '\'' || first == '"') {
+            int close = findClosingQuote(first);
+            String inner = text.substring(position + 1, close);
+            if (!AFTER_QUOTE.matcher(text).region(close + 1, endOfLine(close)).matches()) {
+                if (close > end) {
+                    throw new InterpolationException(
+                            "The quoted value that starts on line " + lineNumber + " is followed by more text."
+                                    + " Add the missing closing quote, or move the text inside the quotes.");
+                }
+                literalLines.add(lineNumber);
+                return restOfLine(end);
+            }
+            position = close + 1;
+            return first == '\'' ? inner.replace("\\'", "'") : interpolate(unescape(inner));
+        }
+        String plain = restOfLine(end);
+        int comment = plain.indexOf(" #");
+        return interpolate((comment < 0 ? plain : plain.substring(0, comment)).strip());
+    }
+
+    private String restOfLine(int end) {
+        String rest = text.substring(position, end);
+        position = end + 1;
+        return rest;
+    }
+
+    private int findClosingQuote(char quote) throws InterpolationException {
+        for (int index = position + 1; index < text.length(); index++) {
+            if (text.charAt(index) == '\\') {
+                index++;
+            } else if (text.charAt(index) == quote) {
+                return index;
+            }
+        }
+        throw new InterpolationException("A quote on line " + lineNumber + " is not closed. Add the closing quote.");
+    }
+
+    private String interpolate(String plain) throws InterpolationException {
+        Function<String, Optional<String>> lookup = name -> fromEnvironment(name)
+                .or(() -> Optional.ofNullable(variables.get(name)))
+                .or(() -> earlierVariables.apply(name));
+        String value;
+        try {
+            value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber), unknowns, dialect).interpolate(plain);
+        } catch (InterpolationException e) {
+            throw new InterpolationException("Line " + lineNumber + ": " + e.detail());
+        }
+        expandedLength += value.length();
+        if (expandedLength > Interpolation.MAX_TOTAL) {
+            throw Interpolation.totalLimitExceeded();
+        }
+        return value;
+    }
+
+    private static String unescape(String inner) {
+        return ESCAPE.matcher(inner)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        switch (escape.group(1)) {
+                            case "a" -> "\007";
+                            case "b" -> "\b";
+                            case "f" -> "\f";
+                            case "v" -> "\013";
+                            case "n" -> "\n";
+                            case "r" -> "\r";
+                            case "t" -> "\t";
+                            case "$" -> "$$";
+                            case "\"", "\\" -> escape.group(1);
+                            default -> Character.toString(Integer.parseInt(escape.group(1), 8));
+                        }));
+    }
+
+    private int endOfLine(int from) {
+        int end = text.indexOf('\n', from);
+        return end < 0 ? text.length() : end;
+    }
+}

@@ -1,0 +1,137 @@
+package io.skep.swarm.stack.propose;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.KnownImageVolumes;
+import io.skep.swarm.stack.adapt.AnonymousMounts;
+import io.skep.swarm.stack.adapt.ComposeProject;
+import io.skep.swarm.stack.adapt.ServiceTraits;
+import io.skep.swarm.stack.adapt.SourceMounts;
+import io.skep.swarm.stack.compose.ComposeMerger;
+import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/** Proposes {@link AnonymousMounts} for the paths that a project's own files reveal. Contacts no engine. */
+public final class ProposedVolumes {
+    private final ComposeProject project;
+    private final Map<String, String> entries = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    public ProposedVolumes(ComposeProject project) {
+        this.project = project;
+        project.services().keySet().stream()
+                .map(name -> new ServiceTraits(project, name))
+                .filter(service -> !isJob(service))
+                .forEach(service -> paths(service).forEach(path -> propose(service, path)));
+    }
+
+    /** Returns the project with the proposed mounts. */
+    public ComposeProject project() {
+        Mapping model = new AnonymousMounts(entries)
+                .applyTo(
+                        project.model(),
+                        project.model().range(),
+                        project.reader().diagnostics());
+        return new ComposeProject(
+                project.files(),
+                project.paths(),
+                project.name(),
+                model,
+                project.profiles(),
+                project.variables(),
+                project.reader());
+    }
+
+    /** Returns a stack's attributes with the proposal, if there is any. */
+    public SequencedMap<String, Value> addTo(SequencedMap<String, Value> attributes) {
+        SequencedMap<String, Value> all = new LinkedHashMap<>(attributes);
+        if (!entries.isEmpty()) {
+            all.put(AnonymousMounts.FIELD, Values.textEntries(entries));
+        }
+        return all;
+    }
+
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** A job often has a database's image only for its client. */
+    private static boolean isJob(ServiceTraits service) {
+        return service.isAwaited("service_completed_successfully")
+                || service.definition()
+                        .mapping("deploy")
+                        .text("mode")
+                        .orElse("")
+                        .endsWith("-job")
+                || (service.isNamedLikeOneShot() && !service.isServer());
+    }
+
+    private List<String> paths(ServiceTraits service) {
+        Mapping definition = service.definition();
+        List<String> covered = AnonymousMounts.coveredPaths(definition);
+        return Stream.concat(AnonymousMounts.anonymousPaths(definition).stream(), imagePaths(service).stream())
+                .distinct()
+                .filter(path -> !covered.contains(path) && !isBuildOutput(definition, path))
+                .toList();
+    }
+
+    /** A lasting volume at a path such as {@code /app/node_modules} would hide what each later build installs. */
+    private static boolean isBuildOutput(Mapping service, String path) {
+        return service.has("build") && SourceMounts.BUILD_OUTPUT.matcher(path).matches();
+    }
+
+    private List<String> imagePaths(ServiceTraits service) {
+        Mapping definition = service.definition();
+        if (!definition.has("build")) {
+            return KnownImageVolumes.of(new ImageName(definition.text("image").orElse("")));
+        }
+        Mapping build = definition.mapping("build");
+        Path dockerfile = project.files()
+                .path(build.text("context").orElse(project.directory()))
+                .resolve(build.text("dockerfile").orElse("Dockerfile"));
+        try {
+            String text = new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8);
+            return DockerfileVolumes.of(text, ComposeMerger.strings(build, "args"), build.text("target"));
+        } catch (IOException _) {
+            // Loading the stack reports a build without a Dockerfile.
+            return List.of();
+        }
+    }
+
+    private void propose(ServiceTraits service, String path) {
+        if (!service.hasOneReplica()) {
+            notes.add(service.name() + ": Each task has its own files in " + path
+                    + ", and they are lost with it. To share"
+                    + " a volume on one host instead, add the path to the stack's " + AnonymousMounts.FIELD + ".");
+            return;
+        }
+        String key = freeKey(service.name() + "-" + path.substring(path.lastIndexOf('/') + 1));
+        entries.put(service.name() + ":" + path, key);
+        notes.add(service.name() + ": A swarm loses the anonymous volume at " + path
+                + " with each task, so the new volume " + key + " takes its place. It starts empty.");
+    }
+
+    private String freeKey(String name) {
+        String base = name.replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-|-$", "");
+        String key = base;
+        for (int number = 2; isTaken(key); number++) {
+            key = base + "-" + number;
+        }
+        return key;
+    }
+
+    private boolean isTaken(String key) {
+        return entries.containsValue(key)
+                || project.model().mapping("volumes").entries().containsKey(key);
+    }
+}

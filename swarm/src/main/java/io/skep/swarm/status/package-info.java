@@ -1,5 +1,0 @@
-/** Reads the health of a swarm: nodes, quorum, services, address usage and certificates. Makes no changes. */
-@NullMarked
-package io.skep.swarm.status;
-
-import org.jspecify.annotations.NullMarked;

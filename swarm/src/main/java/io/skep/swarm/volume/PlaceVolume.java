@@ -1,0 +1,215 @@
+package io.skep.swarm.volume;
+
+import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupRepository;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.SnapshotListing;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.mount.VolumeAccess;
+import io.skep.swarm.volume.copy.OldCopy;
+import io.skep.swarm.volume.copy.VolumeCopy;
+import io.skep.swarm.volume.copy.VolumeGate;
+import io.skep.swarm.volume.copy.VolumeLocation;
+import io.skep.swarm.volume.copy.VolumeMove;
+import io.skep.swarm.volume.copy.VolumeOutputs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Puts a declared volume on a host, together with the volumes that share a service with it. What
+ * the step does depends on what it finds on the hosts when it runs: it creates the volume, takes
+ * over an existing one, moves it, or only opens its {@linkplain VolumeGate gate}.
+ *
+ * @param spec the fields of {@link Fields}, and after {@link #unlessBackedUp} also the spec of the
+ *     volume's backups
+ */
+public record PlaceVolume(Address address, Address host, Entries spec) implements Step.OnResource {
+
+    /**
+     * An extra key in the backup spec, set only if the plan could not read the repository. It lists
+     * the names of all declared volumes, so that snapshots under any other name can be reported as
+     * possibly this volume's.
+     */
+    static final String DECLARED = "declared";
+
+    /** A key of the spec that says that the owner and the mode also apply to a volume with files. */
+    private static final String EVEN_WITH_FILES = "even_with_files";
+
+    private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
+
+    /**
+     * The arguments of the step, as the plan stores them.
+     *
+     * @param volumes the name of each volume, by address
+     * @param from the name of the host that the plan expects the data on; empty if nothing moves
+     * @param parked whether the services stay down, because the host only keeps the data for a
+     *     while
+     * @param unawaited the names of the services not to wait for, because they may be unable to
+     *     start until they are updated
+     */
+    record Fields(SortedMap<String, String> volumes, String from, boolean parked, List<String> unawaited) {}
+
+    static PlaceVolume of(Address address, Address host, Fields fields) {
+        return new PlaceVolume(
+                address,
+                host,
+                Entries.NONE
+                        .with("volumes", Values.textEntries(fields.volumes()))
+                        .with("from", Values.text(fields.from()))
+                        .with("parked", Values.bool(fields.parked()))
+                        .with("unawaited", Values.texts(fields.unawaited())));
+    }
+
+    /**
+     * Returns a step that fails instead of creating an empty volume if the repository has a
+     * snapshot with files.
+     */
+    PlaceVolume unlessBackedUp(Entries backup) {
+        return new PlaceVolume(address, host, spec.with(Kinds.BACKUP, backup));
+    }
+
+    /**
+     * Returns a step that also sets the owner and the mode that a change asks for. Data that is taken over or brought
+     * back keeps its own, on which a running service may rely.
+     */
+    PlaceVolume settingAccess(Change change) {
+        VolumeAccess access = VolumeAccess.setBy(change);
+        Entries fields = access.toEntries().with(EVEN_WITH_FILES, Values.bool(change instanceof Change.Update));
+        return access.isSet() ? new PlaceVolume(address, host, spec.overlaidWith(fields)) : this;
+    }
+
+    @Override
+    public String title() {
+        Fields fields = READER.read(spec);
+        String volumes = Wording.plural(fields.volumes().size(), "volume") + " "
+                + String.join(", ", fields.volumes().values());
+        return fields.from().isEmpty()
+                ? "Provide " + volumes + " on " + host.label()
+                : "Move " + volumes + " from " + fields.from() + " to " + host.label();
+    }
+
+    /**
+     * Returns true for a move, because copying can take hours. If the move is interrupted while the
+     * services are stopped, it first lets them run again.
+     */
+    @Override
+    public boolean isInterruptible() {
+        return !READER.read(spec).from().isEmpty();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean isInUse = LocalVolumeSpec.before(context, address)
+                .filter(before -> before.status() != LocalVolumeSpec.Status.UNDECLARED)
+                .isPresent();
+        boolean pauses = isInUse && !LocalVolumeSpec.goesUnnoticed(context.change(address));
+        return pauses || isInterruptible() ? List.of(new Effect.InterruptsUsers(address)) : List.of();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Fields fields = READER.read(spec);
+        List<VolumeLocation> locations = new ArrayList<>();
+        for (Map.Entry<String, String> entry : fields.volumes().entrySet()) {
+            Address volume = Address.parse(entry.getKey());
+            VolumeLocation location =
+                    VolumeLocation.find(context, volume, entry.getValue(), host).requireKnown(entry.getValue());
+            // Three cases: a host has the data, the data existed but is lost, or the volume is new.
+            if (location.newest().isPresent()) {
+                locations.add(location);
+            } else if (VolumeOutputs.of(context.outputs(volume)).generation() > 0) {
+                throw new RemoteException(
+                                "no host has the data of volume " + entry.getValue() + " any more",
+                                /* retryable= */ false)
+                        .advising(NextStep.skep("plan"));
+            } else if (volume.equals(address)) {
+                if (spec.get(Kinds.BACKUP) instanceof Entries backup) {
+                    requireNoSnapshot(
+                            context, BackupSpec.of(context.resolve(backup)), Values.textsOf(backup, DECLARED));
+                }
+                noteOldCopy(context, location, entry.getValue());
+                setAccess(context, entry.getValue());
+                new VolumeGate(context, List.of(entry.getValue()), /* generation= */ 0)
+                        .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
+            }
+        }
+        String name = fields.volumes().getOrDefault(address.toString(), "");
+        if (!locations.isEmpty()) {
+            new VolumeMove(context, locations, host).run(!fields.parked(), fields.unawaited());
+            setAccess(context, name);
+        }
+        VolumeCopy copy = VolumeCopy.on(context, host, name);
+        return VolumeOutputs.toStored(context, copy, copy.read(context))
+                .overlaidWith(VolumeAccess.of(spec).toEntries());
+    }
+
+    private void setAccess(ApplyContext context, String name) throws RemoteException, InterruptedException {
+        VolumeAccess access = VolumeAccess.of(spec);
+        if (access.isSet()) {
+            boolean evenWithFiles = spec.get(EVEN_WITH_FILES).equals(Values.bool(true));
+            VolumeCopy.on(context, host, name)
+                    .run(
+                            context,
+                            "own",
+                            access.owner().orElse(""),
+                            access.mode().orElse(""),
+                            evenWithFiles);
+        }
+    }
+
+    /**
+     * Tells the user if a volume starts empty although the host has an old copy of it. The plan
+     * could not say so if the host had no engine yet.
+     */
+    private void noteOldCopy(ApplyContext context, VolumeLocation location, String name) {
+        location.answers().entrySet().stream()
+                .filter(answer -> answer.getKey().host().equals(host)
+                        && !answer.getValue().has("unmarked"))
+                .flatMap(answer -> OldCopy.in(host, answer.getValue()).stream())
+                .max(OldCopy.BY_TIME)
+                .ifPresent(copy -> context.note("volume " + name + " starts empty. To bring back its old copy, run: "
+                        + copy.restoreCommand(name)));
+    }
+
+    private void requireNoSnapshot(ApplyContext context, BackupSpec backup, List<String> declared)
+            throws RemoteException, InterruptedException {
+        SnapshotListing listing =
+                BackupRepository.on(context, backup, host).snapshots(context).orElse(SnapshotListing.NONE);
+        Optional<Snapshot> newest =
+                listing.own().reversed().stream().filter(Snapshot::hasFiles).findFirst();
+        if (newest.isPresent()) {
+            throw new RemoteException(
+                            "volume " + backup.volume() + " was not created empty, because its repository has "
+                                    + newest.get().describe(context.now()),
+                            /* retryable= */ false)
+                    .advising(NextStep.manual(
+                            "The next plan that refreshes offers to restore the newest good snapshot. To start with an empty volume"
+                                    + " instead, add -replace=" + Command.quote(address.toString()) + "."));
+        } else if (!declared.isEmpty()) {
+            EarlierData.describeOtherNames(
+                            backup.volume(),
+                            listing.possiblyRenamed(context.ownership().topology(), backup.volume(), declared),
+                            context.now())
+                    .ifPresent(text -> context.warnNow(BACKUP_PROBLEM, text));
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.skep.swarm.volume;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.WarningType;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.membership.FenceNode;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.volume.copy.LoadContainer;
+import io.skep.swarm.warning.VolumeWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Says what a plan does about a volume whose data is only in its repository, or nowhere. */
+final class RestoreDiagnostics {
+
+    private RestoreDiagnostics() {}
+
+    /**
+     * Returns a warning if a volume that no host has any more is restored from a snapshot, and an error if it cannot
+     * be.
+     */
+    static Diagnostic ofLostVolume(PlanContext context, Address volume) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        String loss = lostHolder(context, volume)
+                .map(host ->
+                        "The data of " + context.describe(volume) + " is on " + host.label() + ", which is given up")
+                .orElse("No host has the data of " + context.describe(volume) + " any more");
+        if (context.spec(volume.as(Kinds.BACKUP)).isEmpty()) {
+            return lostForGood(loss + ", and it has no backup block.", volume, context);
+        }
+        boolean wasRepositoryRead = survey.snapshots().containsKey(volume);
+        if (wasRepositoryRead && survey.newestSnapshot(volume).isEmpty()) {
+            return lostForGood(loss + ", and its repository has no good snapshot of it.", volume, context);
+        }
+        return restore(
+                VolumeWarnings.LOST_VOLUME_RESTORED, context, volume, loss, " Later writes are missing from it.");
+    }
+
+    /** Returns the host of a volume's data, if {@code -lost} names it. */
+    private static Optional<Address> lostHolder(PlanContext context, Address volume) {
+        return LocalVolumeSpec.before(context, volume)
+                .map(LocalVolumeSpec::hostAddress)
+                .filter(host -> context.reachability(host).isLost());
+    }
+
+    /** Says what giving up a host cannot do, and which of its volumes the topology still leaves there. */
+    static List<Diagnostic> ofLostHosts(PlanContext context) {
+        List<Diagnostic> found = new ArrayList<>();
+        for (Address host : context.addresses(Kinds.HOST)) {
+            if (!context.reachability(host).isLost() && !leavesRunningSwarm(context, host)) {
+                continue;
+            }
+            if (FenceNode.isNeeded(context, host)) {
+                found.add(ofHostThatMayRun(context, host));
+            }
+            for (Address volume : LocalVolumeSpec.desired(context).keySet()) {
+                if (lostHolder(context, volume).equals(Optional.of(host)) && !VolumeRoutes.isLost(context, volume)) {
+                    found.add(ofVolumeThatStays(context, volume, host));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** A silent host whose block is removed is given up even without {@code -lost}, unless it holds a volume. */
+    private static boolean leavesRunningSwarm(PlanContext context, Address host) {
+        return context.reachability(host).isSilent()
+                && context.change(host) instanceof Change.Delete
+                && context.change(host.node()) instanceof Change.Delete
+                && !context.desiredAddresses(Kinds.NODE).isEmpty();
+    }
+
+    private static Diagnostic ofHostThatMayRun(PlanContext context, Address host) {
+        String name = host.label();
+        NodeOutputs stored = NodeOutputs.of(context.storedOutputs(host.node()));
+        boolean isReady = context.survey(SwarmSurvey.class).stream()
+                .flatMap(swarm -> swarm.nodes().stream())
+                .anyMatch(node -> stored.hasId(node.id()) && node.isReady());
+        String situation = isReady
+                ? name
+                        + " does not answer skep, but the managers list its node as ready, so it probably has the newest data."
+                : name
+                        + " may only be cut off. Swarm cannot stop its tasks meanwhile, and clients that reach it write to its old data.";
+        return VolumeWarnings.LOST_HOST_MAY_RUN
+                .about(host, situation)
+                .withHint("Power " + name + " off, which ends those tasks for good. Until then, take it out of DNS.");
+    }
+
+    private static Diagnostic ofVolumeThatStays(PlanContext context, Address volume, Address host) {
+        return VolumeWarnings.VOLUME_STAYS_ON_LOST_HOST
+                .about(
+                        volume,
+                        "This plan leaves " + context.describe(volume) + " on " + host.label()
+                                + ", so it is not restored, and its services stay down.")
+                .withHint("Set its host to another one, or give " + host
+                        + " the address of a new server. For a new cloud machine, add -replace="
+                        + Command.quote(host.toString()) + ".");
+    }
+
+    /**
+     * Refuses a restore whose dump cannot be loaded. Without {@code -lost}, a backup that does not say how to load it is
+     * restored as in earlier releases, with the advice of {@link BackupSpec#describeDump}.
+     */
+    static Optional<Diagnostic> ofDump(PlanContext context, Address volume) {
+        if (!DeclaredVolumeType.isRestored(context, volume)) {
+            return Optional.empty();
+        }
+        BackupSpec backup = BackupSpec.of(context.spec(volume.as(Kinds.BACKUP)).orElseThrow());
+        Optional<Snapshot> snapshot = VolumeSurvey.of(context).newestSnapshot(volume);
+        String subject = "The backup of " + context.describe(volume);
+        if (backup.loads(snapshot)) {
+            return LoadContainer.ambiguity(LoadContainer.candidates(backup, context))
+                    .map(reason -> Diagnostic.error("Dump cannot be loaded", subject + " " + reason)
+                            .with(NextStep.manual(
+                                    "Set service in the backup block to a service that writes to the volume.")));
+        }
+        boolean wasInUse =
+                backup.lacksLoad() && snapshot.filter(Snapshot::atRest).isEmpty();
+        return lostHolder(context, volume)
+                .filter(_ -> wasInUse)
+                .map(_ -> Diagnostic.error(
+                                "Backup does not say how to load its dump",
+                                subject
+                                        + " has a command and no load. The snapshot's other files were copied while in use,"
+                                        + " and a database that starts on them may be corrupt.")
+                        .with(NextStep.manual(
+                                "Add load = [...] to the backup block: the command that loads the dump from /snapshot into"
+                                        + " the empty volume. docs/guides/backups.md has one for PostgreSQL. If the service can"
+                                        + " start on the files as they are, add load = [].")));
+    }
+
+    private static Diagnostic lostForGood(String detail, Address volume, PlanContext context) {
+        List<Snapshot> snapshots = VolumeSurvey.of(context).ownSnapshots(volume);
+        String advice = "Unless the host can be brought back, start with an empty volume."
+                + (snapshots.isEmpty() ? "" : " `skep volume restore` with -snapshot can then fill it.");
+        return Diagnostic.error("Volume is lost", detail + Snapshot.describePassedOver(snapshots))
+                .with(NextStep.manual(advice), startEmpty(context, volume));
+    }
+
+    /** Returns the command that starts a volume empty. It repeats the flags that give up this plan's hosts. */
+    private static NextStep startEmpty(PlanContext context, Address volume) {
+        List<String> words = new ArrayList<>(List.of("apply"));
+        List<Address> lost = context.addresses(Kinds.HOST).stream()
+                .filter(host -> context.reachability(host).isLost())
+                .toList();
+        for (Address host : lost) {
+            words.add(PlanOptions.lostOption(host));
+            if (context.isReplacementRequested(host)) {
+                words.add("-replace=" + host);
+            }
+        }
+        context.addresses(Kinds.VOLUME).stream()
+                .filter(other -> other.equals(volume)
+                        || context.isReplacementRequested(other)
+                        || (lostHolder(context, other).isPresent() && hasNothingToRestore(context, other)))
+                .forEach(empty -> words.add("-replace=" + empty));
+        return NextStep.skep(words.toArray(String[]::new));
+    }
+
+    private static boolean hasNothingToRestore(PlanContext context, Address volume) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        boolean hasNoSnapshot = survey.snapshots().containsKey(volume)
+                && survey.newestSnapshot(volume).isEmpty();
+        return context.change(volume) instanceof Change.Update
+                && VolumeRoutes.isLost(context, volume)
+                && (context.spec(volume.as(Kinds.BACKUP)).isEmpty() || hasNoSnapshot);
+    }
+
+    /**
+     * Says whether a new volume gets the snapshots of an earlier volume of the same name. Returns empty if there are
+     * none.
+     */
+    static Optional<Diagnostic> ofNewVolume(PlanContext context, Address volume, String name) {
+        String found =
+                context.describe(volume) + " is new, but its repository has snapshots of an earlier volume " + name;
+        Address backup = volume.as(Kinds.BACKUP);
+        if (context.change(volume) instanceof Change.Create
+                && context.location(backup).isPresent()
+                && context.spec(backup).isEmpty()) {
+            return Optional.of(VolumeWarnings.REPOSITORY_NOT_CHECKED
+                    .about(
+                            volume,
+                            "This plan leaves out " + backup + ", so it creates " + context.describe(volume)
+                                    + " empty, even if the repository has its data. The first backup then becomes the newest snapshot.")
+                    .withHint("To restore that data, plan without -exclude."));
+        } else if (DeclaredVolumeType.isRestored(context, volume)) {
+            return Optional.of(restore(VolumeWarnings.NEW_VOLUME_RESTORED, context, volume, found, ""));
+        }
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        if (!survey.hasSnapshots(volume)) {
+            return Optional.empty();
+        }
+        String others = survey.newestSnapshot(volume).isPresent() ? "" : " None of them is good.";
+        return Optional.of(VolumeWarnings.SNAPSHOTS_NOT_RESTORED
+                .about(
+                        volume,
+                        found + "." + others
+                                + Snapshot.describePassedOver(survey.ownSnapshots(volume))
+                                + " skep keeps them, but the first backup of the new volume becomes the newest.")
+                .withHint("To use one, run `skep volume snapshots " + name
+                        + "` after this apply, and restore it with -snapshot."));
+    }
+
+    private static Diagnostic restore(
+            WarningType type, PlanContext context, Address volume, String reason, String cost) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        String snapshot = survey.newestSnapshot(volume)
+                .map(newest -> newest.describe(survey.time()))
+                .orElseGet(() -> "the newest good snapshot, whose age is not known ("
+                        + survey.failures().getOrDefault(volume, "the repository was not read") + ")");
+        return type.about(
+                        volume,
+                        reason + ". This plan restores " + snapshot + "." + cost
+                                + Snapshot.describePassedOver(survey.ownSnapshots(volume))
+                                + BackupSpec.of(context.spec(volume.as(Kinds.BACKUP))
+                                                .orElse(Entries.NONE))
+                                        .describeDump(survey.newestSnapshot(volume)))
+                .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
+                        + ".");
+    }
+}
