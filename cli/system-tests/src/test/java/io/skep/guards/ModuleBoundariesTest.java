@@ -8,7 +8,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaPackage;
 import io.skep.plans.text.Inspection;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The allowed dependencies: {@code cli -> {drivers, provision, swarm} -> plans}, and the layers inside the modules. */
 @Tag("long")
 class ModuleBoundariesTest {
+    private static final List<String> SWARM_SUBJECTS = List.of(
+            "warning",
+            "engineapi",
+            "manager",
+            "network",
+            "secret",
+            "image",
+            "service",
+            "node",
+            "impact",
+            "volume",
+            "stack",
+            "cluster",
+            "health",
+            "fake");
+
     @ParameterizedTest
     @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli", "cli.lsp"})
     void every_module_is_checked(String module) {
@@ -56,6 +74,28 @@ class ModuleBoundariesTest {
     }
 
     @Test
+    void the_top_level_of_swarm_lists_its_subjects() {
+        assertThat(ProductionClasses.ALL.getPackage("io.skep.swarm").getSubpackages())
+                .extracting(JavaPackage::getRelativeName)
+                .containsExactlyInAnyOrderElementsOf(SWARM_SUBJECTS);
+    }
+
+    @Test
+    void the_subjects_of_swarm_depend_only_on_earlier_ones() {
+        List<String> allowed = new ArrayList<>();
+        for (String subject : SWARM_SUBJECTS) {
+            allowed.add("io.skep.swarm." + subject + "..");
+            noClasses()
+                    .that()
+                    .resideInAPackage(allowed.getLast())
+                    .should()
+                    .dependOnClassesThat(resideInAPackage("io.skep.swarm..")
+                            .and(resideOutsideOfPackages(allowed.toArray(String[]::new))))
+                    .check(ProductionClasses.ALL);
+        }
+    }
+
+    @Test
     void the_core_does_not_depend_on_a_backend() {
         forbid("io.skep.plans.core", "io.skep.plans.backends");
     }
@@ -67,14 +107,14 @@ class ModuleBoundariesTest {
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.skep.drivers.registry"), alwaysTrue())
                 .ignoreDependency(
-                        resideInAnyPackage("io.skep.drivers.host", "io.skep.drivers.rules", "io.skep.drivers.price"),
+                        resideInAnyPackage("io.skep.drivers.host..", "io.skep.drivers.rules", "io.skep.drivers.price"),
                         resideInAPackage("io.skep.drivers.registry"))
                 .ignoreDependency(
                         alwaysTrue(),
                         resideInAnyPackage(
                                 "io.skep.drivers.support",
                                 "io.skep.drivers.vm",
-                                "io.skep.drivers.host",
+                                "io.skep.drivers.host..",
                                 "io.skep.drivers.warning"))
                 .check(ProductionClasses.ALL);
     }

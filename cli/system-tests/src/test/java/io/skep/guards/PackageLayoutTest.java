@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Packages are small, form no cycles, and hold types whose names are unique. */
 @Tag("long")
 class PackageLayoutTest {
-    private static final int MAX_TYPES = 30;
+    private static final int MAX_TYPES = 25;
 
     @Test
     void packages_form_no_cycles() {
@@ -23,7 +23,7 @@ class PackageLayoutTest {
     }
 
     @Test
-    void a_package_has_at_most_thirty_types() throws IOException {
+    void a_package_has_at_most_twenty_five_types() throws IOException {
         assertThat(mainTypesBy(Path::getParent))
                 .isNotEmpty()
                 .allSatisfy((directory, types) ->
