@@ -332,8 +332,8 @@ public final class FakeEngine implements Connection {
             return Optional.of(containers.legacyInfo(line));
         }
 
-        boolean succeeds = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
-                || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
+        boolean succeeds =
+                line.startsWith("test -e /proc/net/ip_vs ") || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
         return succeeds ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
     }
 

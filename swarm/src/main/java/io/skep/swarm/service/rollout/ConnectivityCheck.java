@@ -161,12 +161,13 @@ final class ConnectivityCheck {
     }
 
     /**
-     * Returns a command that succeeds if the kernel has ip_vs. The result is meaningful only after the engine has had a
-     * reason to load the module.
+     * Returns a command that succeeds if the kernel has ip_vs, or can load it. An engine loads it only once it has heard of the
+     * service, and a slow node without a task may not have by the time that the service has converged.
      */
     static Command ipvsCheckCommand() {
         return Command.readOnly("test", "-e", "/proc/net/ip_vs")
-                .or(Command.readOnly("test", "-d", "/sys/module/ip_vs"));
+                .or(Command.readOnly("test", "-d", "/sys/module/ip_vs"))
+                .or(Command.readOnly("modprobe", "-n", "-q", "ip_vs"));
     }
 
     private static boolean hasIpvs(ApplyContext context, Address host) throws RemoteException, InterruptedException {

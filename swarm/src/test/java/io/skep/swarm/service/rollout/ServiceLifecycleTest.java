@@ -328,7 +328,7 @@ class ServiceLifecycleTest {
         assertThat(ConnectivityCheck.tcpProbeCommand("10.0.0.10", 8080))
                 .hasToString("timeout 3 bash -c 'exec 3<>/dev/tcp/10.0.0.10/8080'");
         assertThat(ConnectivityCheck.ipvsCheckCommand())
-                .hasToString("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs");
+                .hasToString("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs || modprobe -n -q ip_vs");
         assertThat(ConnectivityCheck.ipvsCheckCommand().mutates()).isFalse();
     }
 
