@@ -54,6 +54,7 @@ import io.skep.swarm.service.image.KeptImagesAfterReleases;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.service.image.StaleCredentials;
+import io.skep.swarm.service.release.RollbackRules;
 import io.skep.swarm.service.rules.CertificateLimits;
 import io.skep.swarm.service.rules.ContentInUse;
 import io.skep.swarm.service.rules.DistinctPorts;
@@ -186,6 +187,7 @@ public final class SwarmTypes {
                 new ServicesAroundNodes(),
                 new ProtectIngress(),
                 new ContentInUse(),
+                new RollbackRules(),
                 new NetworkReplacementWarning(),
                 new UnmanagedNetworkUsers(),
                 new StandaloneCollisions(),

@@ -103,7 +103,7 @@ final class OtherToolsHints {
                         "To remove everything, including the hosts that skep created, run `skep destroy`. To remove one service or stack, delete its block and run `skep apply`.";
                     case "delete", "rm", "remove", "kill", "leave" -> REMOVE;
                     case "rollback", "undo", "revert" ->
-                        "To go back, restore the previous image or values in the topology, and run `skep apply`. `skep history` lists the earlier applies. To have a failed update undone automatically, set `update { failure_action = \"rollback\" }` in the service.";
+                        "To take a stack or a service back to its last whole release, run `skep rollback NAME`.";
                     case "upgrade", "update", "edit", "set", "patch" ->
                         "Change the topology, such as a service's image or a host's `engine { version = \"28\" }`, and run `skep apply`. To update modules and providers, run `skep init -upgrade`.";
                     case "scale" ->
@@ -220,7 +220,7 @@ final class OtherToolsHints {
                     case "-C", "--dir", "--directory", "--project-directory", "--cwd" ->
                         "To use another directory, run `skep -chdir=DIR COMMAND`.";
                     case "-y", "--yes", "--assume-yes", "--approve", "--confirm", "--no-confirm", "--non-interactive" ->
-                        changes || command.matches("rebalance|stop|start|restart|recover|orphans")
+                        changes || command.matches("rebalance|rollback|stop|start|restart|recover|orphans")
                                 ? "To skip the approval, use -auto-approve."
                                 : null;
                     case "--auto-approve" ->

@@ -21,6 +21,7 @@ import io.skep.cli.command.operate.ActivateCommand;
 import io.skep.cli.command.operate.DrainCommand;
 import io.skep.cli.command.operate.PowerCommand;
 import io.skep.cli.command.operate.RebalanceCommand;
+import io.skep.cli.command.operate.RollbackCommand;
 import io.skep.cli.command.operate.SwarmCommand;
 import io.skep.cli.command.operate.VolumeCommand;
 import io.skep.cli.command.state.AdoptCommand;
@@ -92,6 +93,7 @@ final class Subcommands {
                             new Subcommand("drain", DrainCommand::new),
                             new Subcommand("activate", ActivateCommand::new),
                             new Subcommand("rebalance", RebalanceCommand::new),
+                            new Subcommand("rollback", RollbackCommand::new),
                             new Subcommand("stop", PowerCommand.Stop::new),
                             new Subcommand("start", PowerCommand.Start::new),
                             new Subcommand("restart", PowerCommand.Restart::new),

@@ -8,6 +8,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Wraps the order rules and records whether any of them rejected the plan, so that the CLI can exit with the dedicated
@@ -40,6 +41,11 @@ public final class RejectionTracker {
         @Override
         public Stage stage() {
             return rule.stage();
+        }
+
+        @Override
+        public Set<Address> holds(PlanContext context) {
+            return rule.holds(context);
         }
 
         @Override

@@ -181,6 +181,16 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isHeld(Address address) {
+        return false;
+    }
+
+    @Override
+    public boolean isEdited(Address address) {
+        return change(address).builds();
+    }
+
+    @Override
     public boolean isDeferred(Address address) {
         return false;
     }

@@ -126,7 +126,10 @@ final class FakeObjects {
                 case "name" ->
                     accepted.contains(object.path("Name")
                             .asString(object.path(FakeTasks.NAME_PREFIX).asString("")));
-                case "label" -> accepted.stream().allMatch(label -> hasLabel(object.path("Labels"), label));
+                case "label" ->
+                    accepted.stream()
+                            .allMatch(label -> hasLabel(
+                                    object.has("Spec") ? object.at("/Spec/Labels") : object.path("Labels"), label));
                 case "_up-to-date" ->
                     store.findById("services", FakeTasks.serviceOf(object))
                             .filter(service -> tasks.isUpToDate(service, object))
@@ -140,7 +143,9 @@ final class FakeObjects {
 
     private static boolean hasLabel(JsonNode labels, String label) {
         String[] keyAndValue = label.split("=", 2);
-        return labels.path(keyAndValue[0]).asString("").equals(keyAndValue[1]);
+        return keyAndValue.length == 1
+                ? labels.has(label)
+                : labels.path(keyAndValue[0]).asString("").equals(keyAndValue[1]);
     }
 
     FakeResponse create(String kind, ObjectNode body) {

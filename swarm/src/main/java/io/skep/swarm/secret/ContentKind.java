@@ -50,11 +50,11 @@ public enum ContentKind {
         return ApiPath.to(path);
     }
 
-    ApiPath createPath() {
+    public ApiPath createPath() {
         return ApiPath.to(path + "/create");
     }
 
-    ApiPath objectPath(String id) {
+    public ApiPath objectPath(String id) {
         return ApiPath.to(path, id);
     }
 

@@ -14,8 +14,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,7 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
+/**
+ * Removes every version of a secret or config, that is, every object labeled with the resource's address. A version that a
+ * {@link KeptRelease} needs stays for as long as that release is kept.
+ */
 public record RemoveContent(Address address) implements ObjectStep, Step.Interruptible {
 
     /**
@@ -84,8 +89,10 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
             EngineApi manager, ApplyContext context, Address address, Optional<String> keepId, Set<String> reported)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
+        Set<String> keptIds = idsForRollbacks(manager, context);
+        keepId.ifPresent(keptIds::add);
         for (SwarmContent version : SwarmContent.list(manager, kind)) {
-            if (version.belongsTo(context, address) && !keepId.equals(Optional.of(version.id()))) {
+            if (version.belongsTo(context, address) && !keptIds.contains(version.id())) {
                 try {
                     manager.delete(kind.objectPath(version.id()));
                 } catch (EngineError error) {
@@ -100,5 +107,17 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
             }
         }
         return Entries.NONE;
+    }
+
+    /** Returns the secrets and configs of the kept releases. A service that has been removed is never rolled back. */
+    private static Set<String> idsForRollbacks(EngineApi manager, ApplyContext context)
+            throws RemoteException, InterruptedException {
+        Set<String> ids = new HashSet<>();
+        for (SwarmService kept : KeptRelease.allServices(manager, context.ownership())) {
+            if (SwarmService.named(manager, kept.name()).isPresent()) {
+                ids.addAll(kept.template().contentIds());
+            }
+        }
+        return ids;
     }
 }

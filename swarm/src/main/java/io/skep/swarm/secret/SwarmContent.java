@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.AdoptedResource;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.NonDefaultValues;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.ObservedValues;
@@ -25,10 +26,13 @@ import tools.jackson.databind.JsonNode;
 /** A secret or config, as a manager reports it. */
 public record SwarmContent(JsonNode json) implements SwarmObject {
 
-    /** Lists all secrets or all configs, whoever created them. */
+    /** Lists all secrets or all configs, whoever created them. A {@link KeptRelease} is no config to users. */
     public static List<SwarmContent> list(EngineReader manager, ContentKind kind)
             throws RemoteException, InterruptedException {
-        return manager.list(kind.listPath()).stream().map(SwarmContent::new).toList();
+        return manager.list(kind.listPath()).stream()
+                .map(SwarmContent::new)
+                .filter(content -> !content.labels().has(KeptRelease.LABEL))
+                .toList();
     }
 
     static Optional<SwarmContent> named(EngineReader manager, ContentKind kind, String name)

@@ -15,6 +15,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.release.OldReleases;
 import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,9 @@ public record RemoveService(Address address) implements ObjectStep, Step.Interru
     @Override
     public List<Effect> effects(PlanContext context) {
         boolean returns = context.change(address) instanceof Change.Replace;
-        return List.of(new Effect.StopsTasks(address, returns ? TaskStop.REPLACE : TaskStop.REMOVE));
+        return List.of(
+                new Effect.StopsTasks(address, returns ? TaskStop.REPLACE : TaskStop.REMOVE),
+                new Effect.RemovesObject(address));
     }
 
     @Override
@@ -38,7 +41,11 @@ public record RemoveService(Address address) implements ObjectStep, Step.Interru
         if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
-        Optional<String> id = Managers.execute(context, manager -> remove(manager, context));
+        Optional<String> id = Managers.execute(context, manager -> {
+            Optional<String> removed = remove(manager, context);
+            OldReleases.remove(manager, context);
+            return removed;
+        });
         if (id.isPresent()) {
             GracePeriods.awaitRemoval(context, dockerName(), id.get());
         }

@@ -37,6 +37,10 @@ import io.skep.swarm.image.build.PruneImages;
 import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.release.MarkRollback;
+import io.skep.swarm.service.release.PlannedRelease;
+import io.skep.swarm.service.release.ReleaseMark;
+import io.skep.swarm.service.release.RollBackService;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ForcedUpdates;
@@ -151,7 +155,10 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                         spec.networkReferences(),
                         service.template().networkIds()),
                 ServiceReferences.contentReferencesById(context, spec));
-        Entries values = ForcedUpdates.withOwedRestart(document, target);
+        Entries values = ForcedUpdates.withOwedRestart(document, target)
+                .with(
+                        ServiceSchema.ROLLED_BACK,
+                        ReleaseMark.of(target.outputs()).rolledBack() ? Values.bool(true) : Value.NOTHING);
         // Reporting a failure makes the next apply run the job again. That would be a surprise for an imported job,
         // which failed under another tool, and for a scheduled job, so their failures are not reported.
         boolean failed = !ObjectOutputs.of(target.outputs()).imported()
@@ -173,7 +180,17 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         if (observed.get(LAST_RUN) instanceof Value.Text result) {
             revised.add(new Difference(LAST_RUN, result, Values.text("complete"), /* forcesReplacement= */ false));
         }
+        // The update that follows a rollback ends it, even if the topology has returned to the same release.
+        if (observed.get(ServiceSchema.ROLLED_BACK) instanceof Value.Bool rolledBack) {
+            revised.add(new Difference(
+                    ServiceSchema.ROLLED_BACK, rolledBack, Values.bool(false), /* forcesReplacement= */ false));
+        }
         return revised;
+    }
+
+    @Override
+    public boolean isOwnChange(Difference difference, Entries storedOutputs) {
+        return ReleaseMark.of(storedOutputs).rolledBack();
     }
 
     @Override
@@ -266,7 +283,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
             steps.add(new AwaitScheduledRun(address, Entries.NONE.with("wait", after.get("wait"))));
         }
         Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
-        steps.add(new UpdateService(address, spec, RemovedFields.of(update.differences())));
+        steps.add(new UpdateService(
+                address, spec, RemovedFields.of(update.differences()), PlannedRelease.plan(update, context)));
         if (!isScheduled(after)) {
             steps.add(new ConvergeService(
                     address,
@@ -302,6 +320,10 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 AwaitScheduledRun.class,
                 "RespreadService",
                 RespreadService.class,
+                "MarkRollback",
+                MarkRollback.class,
+                "RollBackService",
+                RollBackService.class,
                 "PruneImages",
                 PruneImages.class,
                 "CheckServiceImage",

@@ -18,9 +18,10 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.release.OldReleases;
+import io.skep.swarm.service.release.PlannedRelease;
 import io.skep.swarm.service.rollout.FailedPull;
 import io.skep.swarm.service.rollout.FirstRun;
-import io.skep.swarm.service.rollout.LastGoodImage;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ForcedUpdates;
@@ -30,6 +31,7 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,11 +43,13 @@ import tools.jackson.databind.node.ObjectNode;
  * that cannot pull its image, because registry credentials reach the swarm only with a spec.
  *
  * @param removed the labels and attributes to remove
+ * @param release the {@link PlannedRelease}
  */
 public record UpdateService(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removed) implements ObjectStep {
+        @JsonProperty("dropped") Entries removed,
+        Entries release) implements ObjectStep {
 
     @Override
     public String title() {
@@ -54,13 +58,25 @@ public record UpdateService(
 
     @Override
     public List<Effect> effects(PlanContext context) {
-        return ServiceUpdate.effects(address, context);
+        List<Effect> effects = new ArrayList<>(ServiceUpdate.effects(address, context));
+        if (PlannedRelease.of(release).keepsRunningRelease()) {
+            effects.add(new Effect.RemovesObject(address));
+        }
+        return effects;
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        return Managers.execute(context, manager -> update(manager, context, address, desired, removed));
+        PlannedRelease planned = PlannedRelease.of(release);
+        return Managers.execute(context, manager -> {
+            planned.keepRunningRelease(manager, context);
+            Entries outputs = update(manager, context, address, desired, removed);
+            if (planned.keepsRunningRelease()) {
+                OldReleases.remove(manager, context);
+            }
+            return outputs.overlaidWith(planned.outputs());
+        });
     }
 
     @RequiresEffect(Effect.StopsTasks.class)
@@ -75,11 +91,10 @@ public record UpdateService(
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, service);
         boolean failedJob = JobRun.isFailedJob(manager, service);
         boolean failedPull = FailedPull.read(manager, service).isPresent();
-        List<SwarmTask> tasks = service.hasUnfinishedUpdate() || LastGoodImage.isInDoubt(service)
-                ? SwarmTask.upToDate(manager, id)
-                : List.of();
+
         boolean blocked = service.hasUnfinishedUpdate()
-                && tasks.stream().anyMatch(task -> task.isUnschedulable() && !task.isUnwanted());
+                && SwarmTask.upToDate(manager, id).stream()
+                        .anyMatch(task -> task.isUnschedulable() && !task.isUnwanted());
         manager.updateSpec(
                 ApiPath.to("/services", id),
                 ApiPath.to("/services", id, "update"),
@@ -89,12 +104,7 @@ public record UpdateService(
                     RemovedFields.removeFrom(spec, removed, fields);
                     ServiceDocument.patch(spec, address, fields, references, context.ownership());
                     ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
-                    SwarmService before = new SwarmService(current);
-                    ObjectNode next = forceIfStuck(before, spec, blocked);
-                    if (!EngineJson.isEquivalent(next, before.spec())) {
-                        LastGoodImage.carryOver(before, tasks, context.now(), next);
-                    }
-                    return next;
+                    return forceIfStuck(new SwarmService(current), spec, blocked);
                 },
                 current -> failedJob || failedPull || new SwarmService(current).hasFailedUpdate(),
                 options.auth());

@@ -246,5 +246,18 @@ public final class ServiceWarnings {
                     + " file. The plan creates the swarm, which has none yet, so the apply fails at that service.",
             "Declare it. Accept the warning if a hook creates it first.");
 
+    public static final WarningType RELEASE_HELD = WarningType.notice(
+            "release-held",
+            "A rollback holds the stack",
+            "`skep rollback` has taken the stack or service back to its earlier release, and the topology still has the one that failed. An apply leaves it as it is.",
+            "Change its definition to release a fix, or run `skep rollback -lift` to release it as it is.");
+
+    public static final WarningType OLDER_IMAGE_ON_VOLUME = WarningType.hazard(
+            Risk.DATA,
+            "older-image-on-volume",
+            "An older image gets newer data",
+            "A rollback gives a service its earlier image, and leaves its declared volume as it is. A database may refuse files that a newer version has written, or damage them.",
+            "Leave the service as it is with `-exclude`, or restore the volume from a backup afterward.");
+
     private ServiceWarnings() {}
 }

@@ -48,6 +48,7 @@ import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmPreflight;
+import io.skep.swarm.service.release.HalfRelease;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -249,7 +250,11 @@ public final class ApplyWorkflow {
         session.reporter().hint(incompleteSummary(result, elapsed));
         reportFindings(result);
         reportOmissions(plan);
-        adviseResuming(session, result, resume);
+        List<HalfRelease> releases = plan.isCommand() ? List.of() : HalfRelease.leftBy(plan, result);
+        releases.stream()
+                .filter(HalfRelease::isMixed)
+                .forEach(half -> session.reporter().hint("\n" + half.headline() + ": " + half.describe() + "."));
+        adviseResuming(session, result, releases, resume);
         return ExitCode.of(result);
     }
 
@@ -350,7 +355,8 @@ public final class ApplyWorkflow {
     }
 
     /** Adds the next steps of each failure to the command's advice, followed by the command that resumes the run. */
-    private static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
+    private static void adviseResuming(
+            CommandSession session, ApplyResult result, List<HalfRelease> releases, NextStep resume) {
         for (ApplyResult.Failure failure : result.failed()) {
             // A convergence outcome, such as rolled-back, means that every request was sent but the cluster did not
             // converge. Resuming would fail the same way, so the user must fix the cause first.
@@ -360,6 +366,8 @@ public final class ApplyWorkflow {
                     .advice()
                     .add(failsAgain ? List.of(NextStep.manual("Fix the cause shown above.")) : failure.nextSteps());
         }
+        releases.forEach(
+                half -> half.offer().ifPresent(offer -> session.skep().advice().add(List.of(offer))));
         session.skep().advice().add(List.of(resume));
     }
 

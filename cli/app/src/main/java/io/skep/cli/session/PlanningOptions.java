@@ -98,6 +98,11 @@ public final class PlanningOptions {
     @Option(names = "--prices", paramLabel = "FILE", description = PRICES_DESCRIPTION)
     private @Nullable Path prices;
 
+    /** Returns what {@code -exclude} names. */
+    public List<String> excludes() {
+        return List.copyOf(excludes);
+    }
+
     /** Returns the price file. Without one, no costs are shown. */
     Optional<Path> prices() {
         return Optional.ofNullable(prices);

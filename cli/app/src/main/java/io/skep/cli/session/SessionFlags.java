@@ -32,6 +32,8 @@ public enum SessionFlags {
             "--forget-unreachable",
             "--lost",
             "--erase-volumes"),
+    /** It can leave out some of what it is asked to do. */
+    EXCLUDING("--exclude"),
     /** Its plan may also create and update resources. */
     CONVERGING("--replace", "--refresh-only");
 

@@ -30,6 +30,7 @@ public final class Advice {
             "start",
             "restart",
             "rebalance",
+            "rollback",
             "plan",
             "apply",
             "destroy",

@@ -41,9 +41,12 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
         if (inputs.isChanging()) {
             return problems;
         }
+        ReleaseProblems releases = new ReleaseProblems(inputs);
+        problems.addAll(releases.find());
+        Set<Address> held = releases.heldServices();
         inputs.state().resources().keySet().stream()
-                .filter(inputs::isPending)
-                .forEach(address -> problems.add(unfinished(address)));
+                .filter(address -> inputs.isPending(address) && !held.contains(address))
+                .forEach(address -> problems.add(unfinished(address, releases)));
         inputs.state().resources().keySet().stream()
                 .filter(address -> address.is(Kinds.KEPT_IMAGES) && !inputs.isPending(address))
                 .forEach(address -> imagesNotKept(address).ifPresent(problems::add));
@@ -66,7 +69,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
      * Reports a resource with an unfinished change. The usual advice is to apply again. If a service's release has
      * failed, an apply would only repeat the failure, so the advice is to find the cause first.
      */
-    private Problem unfinished(Address address) {
+    private Problem unfinished(Address address, ReleaseProblems releases) {
         String message = address + " has an unfinished change";
         return failedRelease(address)
                 .map(service -> Problem.error(
@@ -76,14 +79,19 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                         service.updateState().equals("rollback_completed")
                                 ? "its release failed and was rolled back"
                                 : "its release failed",
-                        List.of(
-                                NextStep.skep("ps", service.name(), "-all"),
-                                NextStep.skep("logs", service.name(), "-tail=50"),
-                                NextStep.manual("Fix the cause, or restore the values of the last good release. If"
-                                        + " its tag has moved, write its digest after the tag."),
-                                NextStep.skep("apply"))))
+                        afterFailedRelease(service, releases.rollbackOffer(address))))
                 .orElseGet(
                         () -> Problem.error("apply", Subject.of(address), message, /* detail= */ "", remedies.apply()));
+    }
+
+    private static List<NextStep> afterFailedRelease(ServiceStatus service, Optional<NextStep> rollback) {
+        List<NextStep> steps = new ArrayList<>(List.of(
+                NextStep.skep("ps", service.name(), "-all"),
+                NextStep.skep("logs", service.name(), "-tail=50"),
+                NextStep.manual("Fix the cause.")));
+        rollback.ifPresent(steps::add);
+        steps.add(NextStep.skep("apply"));
+        return steps;
     }
 
     /**

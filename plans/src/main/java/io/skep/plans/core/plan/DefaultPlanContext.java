@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.deferral.SilentHosts;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PriorDependencies;
 import io.skep.plans.core.model.Capabilities;
@@ -52,6 +53,7 @@ public final class DefaultPlanContext implements PlanContext {
 
     private final Set<Exemption> exemptions;
     private final Set<Address> deferred;
+    private final Set<Address> held;
     private final SurveyResults surveys;
     private final Decisions decisions;
     private final boolean readsTerraformFiles;
@@ -69,6 +71,7 @@ public final class DefaultPlanContext implements PlanContext {
             Map<Address, Change> changes,
             Decisions decisions,
             Set<Address> deferred,
+            Set<Address> held,
             SurveyResults surveys,
             boolean readsTerraformFiles,
             Set<Exemption> exemptions) {
@@ -76,6 +79,7 @@ public final class DefaultPlanContext implements PlanContext {
         this.readsTerraformFiles = readsTerraformFiles;
         this.decisions = decisions;
         this.deferred = deferred;
+        this.held = held;
         this.priorDependencies = new PriorDependencies(inputs);
         this.surveys = surveys;
         this.inputs = inputs;
@@ -103,6 +107,7 @@ public final class DefaultPlanContext implements PlanContext {
                 changes,
                 new Decisions(),
                 /* deferred= */ Set.of(),
+                /* held= */ Set.of(),
                 surveys,
                 /* readsTerraformFiles= */ false,
                 exemptions);
@@ -213,6 +218,20 @@ public final class DefaultPlanContext implements PlanContext {
         return survey(PreloadedServices.class)
                 .filter(preloaded -> preloaded.addresses().contains(service))
                 .isPresent();
+    }
+
+    @Override
+    public boolean isHeld(Address address) {
+        return held.contains(address);
+    }
+
+    @Override
+    public boolean isEdited(Address address) {
+        Entries stored = storedSpec(address);
+        return spec(address).stream()
+                .flatMap(spec ->
+                        inputs.differ().differences(inputs.types().of(address).schema(), spec, stored, stored).stream())
+                .anyMatch(difference -> !IgnoreChanges.isIgnored(lifecycle(address), difference));
     }
 
     @Override

@@ -111,6 +111,16 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
+    public boolean isHeld(Address address) {
+        return false;
+    }
+
+    @Override
+    public boolean isEdited(Address address) {
+        return change(address).builds();
+    }
+
+    @Override
     public boolean isDeferred(Address address) {
         return false;
     }

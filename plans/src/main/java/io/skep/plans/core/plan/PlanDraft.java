@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The changes that a plan makes: those that the user has selected, without those that wait for a silent host.
+ * The changes that a plan makes: those that the user has selected, without those that a rule holds back or that wait for a silent host.
  *
  * <p>A deferred resource stays as the state has it, and that can affect other changes. A node is not drained if the
  * upgrade of its engine is deferred, for example. So the changes are planned again each time that more are deferred.
@@ -47,6 +47,7 @@ final class PlanDraft {
 
     private final SortedMap<Address, Deferral> deferrals = new TreeMap<>();
     private final SortedMap<Address, Change> deferredChanges = new TreeMap<>();
+    private final Set<Address> held = new TreeSet<>();
     private final List<Deferral> skippedUpdates = new ArrayList<>();
     private ChangePlanner planner;
     private PlanInputs inputs;
@@ -68,12 +69,28 @@ final class PlanDraft {
         this.silentHosts = new SilentHosts(unresolvedInputs);
         this.surroundings = surroundings;
         this.planner = surroundings.planChanges().apply(Set.of());
-        this.wanted = planner.changes();
         this.inputs = unresolvedInputs.withDesiredSpecs(planner.specs());
+        if (inputs.options().mode() == PlanOptions.Mode.NORMAL) {
+            DefaultPlanContext unheld = contextOfAll();
+            surroundings.rules().forEach(rule -> held.addAll(rule.holds(unheld)));
+        }
+        if (!held.isEmpty()) {
+            planAgain();
+        }
+        this.wanted = planner.changes();
         this.owners = new BlockOwners(inputs);
-        this.requested = TargetSelection.select(
-                inputs, owners, wanted, PreloadedServices.among(surroundings.surveys()), problems);
+        this.requested = new TreeSet<>(TargetSelection.select(
+                inputs, owners, wanted, PreloadedServices.among(surroundings.surveys()), problems));
+        requested.removeAll(held);
         this.selected = requested;
+    }
+
+    /** Plans the changes without those that are held or deferred. */
+    private void planAgain() {
+        Set<Address> unchanged = new TreeSet<>(held);
+        unchanged.addAll(deferredChanges.keySet());
+        planner = surroundings.planChanges().apply(unchanged);
+        inputs = unresolvedInputs.withDesiredSpecs(planner.specs());
     }
 
     /** Plans every change, and selects those that the options ask for. Adds what is wrong with the options to {@code problems}. */
@@ -91,8 +108,7 @@ final class PlanDraft {
                 deferrals.putIfAbsent(deferral.address(), deferral);
                 deferredChanges.put(deferral.address(), planner.changes().get(deferral.address()));
             }
-            planner = surroundings.planChanges().apply(deferredChanges.keySet());
-            inputs = unresolvedInputs.withDesiredSpecs(planner.specs());
+            planAgain();
             selected = new TreeSet<>(requested);
             selected.removeAll(deferredChanges.keySet());
         }
@@ -158,7 +174,7 @@ final class PlanDraft {
 
     /** Returns whether the plan may leave out some resources. */
     boolean isPartial() {
-        return inputs.options().isPartial() || !deferredChanges.isEmpty();
+        return inputs.options().isPartial() || !deferredChanges.isEmpty() || !held.isEmpty();
     }
 
     /** Returns the entries of the resources that the plan covers. Most plans cover all, and need no copy. */
@@ -193,6 +209,7 @@ final class PlanDraft {
                 changes,
                 planner.decisions(),
                 Set.copyOf(deferrals.keySet()),
+                held,
                 surroundings.surveys(),
                 surroundings.readsTerraformFiles(),
                 /* exemptions= */ Set.of());

@@ -33,7 +33,8 @@ public final class PlanFile {
             PlanFile::addEffects,
             PlanFile::addWarningTags,
             PlanFile::addOmissions,
-            PlanFile::addCertaintyOfReboots);
+            PlanFile::addCertaintyOfReboots,
+            PlanFile::addReleases);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
@@ -139,6 +140,15 @@ public final class PlanFile {
                 if (effect.path("restarts-machine") instanceof ObjectNode reboot) {
                     reboot.put("certain", false);
                 }
+            }
+        }
+    }
+
+    /** Migrates a plan from format 8, whose updates of services kept no release for a rollback. */
+    private static void addReleases(ObjectNode plan) {
+        for (JsonNode step : plan.path("steps")) {
+            if (step.at("/step/UpdateService") instanceof ObjectNode update) {
+                update.putObject("release");
             }
         }
     }

@@ -10,6 +10,7 @@ import io.skep.plans.retry.Backoff;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
@@ -17,6 +18,7 @@ import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +46,9 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
             return new Retained(names, /* isComplete= */ search instanceof Managers.SearchResult.NoSwarm);
         }
         try {
-            for (SwarmService service : SwarmService.list(reached.engine())) {
+            List<SwarmService> services = new ArrayList<>(SwarmService.list(reached.engine()));
+            services.addAll(KeptRelease.allServices(reached.engine(), context.ownership()));
+            for (SwarmService service : services) {
                 Stream.of(service.image(), service.previousImage())
                         .map(ImageName::new)
                         .filter(name -> name.repository().equals(current.repository()))

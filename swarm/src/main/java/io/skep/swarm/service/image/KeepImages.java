@@ -9,6 +9,9 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.KeptRelease;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
@@ -19,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Pulls the services' current images on a node, protects them from pruning, and then releases the earlier ones. */
+/** Pulls the services' current images on a node, protects them from pruning, and then releases those that no rollback needs. */
 record KeepImages(Address address, Entries spec) implements ClusterStep.OnHost, Step.Interruptible, Step.Removal {
     @Override
     public String title() {
@@ -53,8 +56,25 @@ record KeepImages(Address address, Entries spec) implements ClusterStep.OnHost, 
         if (!failures.isEmpty()) {
             throw notKept(failures);
         }
+        needed.addAll(keepersForRollbacks(context, engine, desired));
         ImageKeeper.removeAllExcept(engine, needed);
         return Entries.NONE;
+    }
+
+    private static List<String> keepersForRollbacks(ApplyContext context, EngineApi engine, KeptImagesSpec desired)
+            throws RemoteException, InterruptedException {
+        List<String> names =
+                desired.addresses().stream().map(ObjectNames::dockerName).toList();
+        List<String> keepers = new ArrayList<>();
+        for (SwarmService kept :
+                Managers.execute(context, manager -> KeptRelease.allServices(manager, context.ownership()))) {
+            if (names.contains(kept.name())) {
+                ImageKeeper.of(engine, new ImageName(kept.image()))
+                        .map(ImageKeeper::name)
+                        .ifPresent(keepers::add);
+            }
+        }
+        return keepers;
     }
 
     private ImageKeeper fetch(ApplyContext context, EngineApi engine, ImageName image, boolean withCredentials)

@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -86,7 +87,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 .filter(OneShot::isInFirstRun);
     }
 
-    /** Returns advice for a failed rollout: what is serving now, and how to get the last good release back. */
+    /** Returns advice for a failed rollout: what is serving now. */
     private NextStep releaseAdvice(ApplyContext context, ServiceSpec desired) throws InterruptedException {
         try {
             return Managers.executeOnce(context, manager -> {
@@ -97,19 +98,17 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 long desiredCount = service.replicas()
                         .orElse(RolloutSnapshot.of(context, manager, service, desired)
                                 .desiredCount());
-                return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount).toStep();
+                boolean hasKeptRelease = KeptRelease.allServices(manager, context.ownership()).stream()
+                        .anyMatch(kept -> kept.name().equals(dockerName()));
+                return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount, hasKeptRelease).toStep();
             });
         } catch (RemoteException e) {
             context.warnNow(CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + ErrorText.of(e));
-            return NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now. To get the last good"
-                    + " release back, undo the changes to the service.");
+            return NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now.");
         }
     }
 
-    /**
-     * Waits until the service converges. Unlike {@link #run}, this adds no advice on returning to the last good
-     * release, so it also suits callers that only restart the current release.
-     */
+    /** Waits until the service converges. Unlike {@link #run}, this adds no advice about a release, so it also suits a restart or a rollback. */
     public void await(ApplyContext context) throws RemoteException, InterruptedException {
         await(context, Optional.empty());
     }

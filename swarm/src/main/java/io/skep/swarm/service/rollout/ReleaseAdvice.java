@@ -5,24 +5,23 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
-import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Says what a service runs after its rollout has failed, and how to get its last good release back.
+ * Says what a service runs after its rollout has failed, and whether an earlier release is kept.
  *
  * @param desired the spec that failed, as planned, so that it still marks what is sensitive
  * @param running the tasks that run and are meant to, whatever their spec
  */
-record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> running, long desiredCount) {
+record ReleaseAdvice(
+        SwarmService service, ServiceSpec desired, List<SwarmTask> running, long desiredCount, boolean hasKeptRelease) {
 
     NextStep toStep() {
-        return NextStep.manual(serving() + " " + wayBack());
+        return NextStep.manual(serving() + outlook());
     }
 
     private String serving() {
@@ -48,54 +47,11 @@ record ReleaseAdvice(SwarmService service, ServiceSpec desired, List<SwarmTask> 
         return service.updateState().equals("rollback_completed");
     }
 
-    private String wayBack() {
-        if (isRolledBack() && !running.isEmpty()) {
-            return "The next apply tries the failed release again. To keep the last good one instead, "
-                    + restore(service.image());
+    private String outlook() {
+        if (!hasKeptRelease) {
+            return " It has no earlier release to go back to.";
         }
-        return LastGoodImage.of(service).map(this::wayBackTo).orElse("It has no earlier release to go back to.");
-    }
-
-    /**
-     * After a rollback, the previous release is not called good if none of its tasks runs: it may never have worked.
-     */
-    private String wayBackTo(String image) {
-        boolean failsToo =
-                service.updateState().startsWith("rollback") && running.isEmpty() && image.equals(service.image());
-        return failsToo
-                ? "Swarm rolled back to the previous release, which does not run either. To try that one again, "
-                        + restore(image)
-                : "To get the last good release back instead, " + restore(image);
-    }
-
-    /**
-     * Says which edit brings an image back. The image is named with its digest, so the advice also holds if its tag has
-     * moved.
-     */
-    private String restore(String image) {
-        String place = desired.isInStack() ? "the Compose file" : "the topology";
-        if (isFailedImage(image)) {
-            return "undo the changes to the service in " + place + ".";
-        }
-        String action;
-        if (isSensitive()) {
-            action = "restore its image in " + place;
-        } else if (new ImageName(image).isBuilt()) {
-            action = "restore the sources that its image was built from";
-        } else {
-            action = "set its image to \"" + image + "\" in " + place;
-        }
-        return action + ", and undo any other change to the service.";
-    }
-
-    /**
-     * Returns whether the failed release had this image too, so that another change must be the cause. After a rollback
-     * the swarm no longer has the failed spec, so the planned image is compared, which matches only if it has a digest.
-     */
-    private boolean isFailedImage(String image) {
-        Optional<String> failed =
-                service.updateState().startsWith("rollback") ? desired.image().known() : Optional.of(service.image());
-        return failed.equals(Optional.of(image));
+        return isRolledBack() && !running.isEmpty() ? " The next apply tries the failed release again." : "";
     }
 
     private String shown(String image) {

@@ -96,7 +96,8 @@ public final class ContentInUse implements PlanCheck {
     private static List<Diagnostic> servicesLeftOut(PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-            if (!(context.change(service) instanceof Change.NoOp)) {
+            // What a held service uses is kept for it.
+            if (!(context.change(service) instanceof Change.NoOp) || context.isHeld(service)) {
                 continue;
             }
             for (Address content :

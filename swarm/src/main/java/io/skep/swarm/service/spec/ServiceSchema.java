@@ -18,6 +18,8 @@ import java.util.Optional;
 
 /** The schema of the {@code service} block. */
 public final class ServiceSchema {
+    /** An observed value that only a service has which {@code skep rollback} has taken back. */
+    public static final String ROLLED_BACK = "rolled_back";
 
     private static final Type TEXT = new Type.Text();
     private static final Type INTEGER = new Type.Number(/* whole= */ true);
@@ -238,7 +240,9 @@ public final class ServiceSchema {
     public static boolean leavesTasksAlone(String attribute) {
         return pointerOf(attribute)
                 .map(pointer -> !pointer.startsWith("/TaskTemplate/") && !pointer.startsWith("/EndpointSpec/"))
-                .orElse(NOT_STORED.contains(attribute) || SERVICE_LEVEL.contains(attribute));
+                .orElse(NOT_STORED.contains(attribute)
+                        || SERVICE_LEVEL.contains(attribute)
+                        || attribute.equals(ROLLED_BACK));
     }
 
     /** Returns whether a change of this attribute alone replaces only the tasks on nodes that break the new constraints. */

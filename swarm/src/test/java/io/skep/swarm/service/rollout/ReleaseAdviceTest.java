@@ -21,7 +21,8 @@ class ReleaseAdviceTest {
                 new SwarmService(EngineJson.object()),
                 ServiceSpec.of(Entries.NONE),
                 Collections.nCopies(running, task),
-                4);
+                4,
+                false);
 
         assertThat(advice.toStep()).asString().contains(expected);
     }

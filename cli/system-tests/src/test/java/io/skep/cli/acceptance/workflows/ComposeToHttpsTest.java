@@ -180,7 +180,7 @@ class ComposeToHttpsTest {
                     .contains(
                             "This release cannot start.",
                             "was rolled back, and serves skep-test-shop:2",
-                            "set its image to \"skep-test-shop:2\" in the Compose file");
+                            "To take the whole release back");
             assertThat(wayBack).contains("no service restarts");
         }
     }

@@ -50,15 +50,25 @@ class KeptImagesTest extends FleetFixture {
     }
 
     @Test
-    void a_targeted_release_replaces_the_kept_image_with_the_new_digest() throws IOException {
+    void a_targeted_release_keeps_the_new_digest_and_the_image_for_a_rollback() throws IOException {
         String digest = "sha256:" + "2".repeat(64);
         world.engine("m").registry().stubImage("shop/web:2", digest, "linux/amd64");
         edit("web:1", "web:2");
 
         succeed("apply", "-auto-approve", "-target=service.web");
 
-        assertThat(keptOn("w")).containsExactly("shop/web:2@" + digest);
+        assertThat(keptOn("w")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2@" + digest);
         assertNoChanges();
+    }
+
+    @Test
+    void the_next_release_gives_up_the_image_of_the_one_before_last() throws IOException {
+        edit("web:1", "web:2");
+        apply();
+        edit("web:2", "web:3");
+        apply();
+
+        assertThat(keptOn("w")).containsExactlyInAnyOrder("shop/web:2", "shop/web:3");
     }
 
     @Test
@@ -96,7 +106,10 @@ class KeptImagesTest extends FleetFixture {
         write("app/page", "2");
         apply();
 
-        assertThat(keptOn("m")).hasSize(3).anyMatch(image -> image.startsWith("localhost:0/"));
+        assertThat(keptOn("m"))
+                .hasSize(4)
+                .filteredOn(image -> image.startsWith("localhost:0/"))
+                .hasSize(2);
         assertThat(keptOn("w")).containsExactlyInAnyOrder("shop/web:1", "db:1");
         // The volume may be restored on any node, and db then runs there.
         assertThat(keptOn("late")).containsExactlyInAnyOrder("shop/web:1", "db:1");
@@ -108,12 +121,12 @@ class KeptImagesTest extends FleetFixture {
         edit("web:1", "web:2");
 
         assertThat(unwrappedOutput(DEFERRED, "apply", "-auto-approve")).contains("Update service web");
-        assertThat(keptOn("m")).containsExactly("shop/web:2");
+        assertThat(keptOn("m")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2");
 
         world.repair();
         assertThat(unwrap(skep.run("status").out())).contains("does not keep the image of service.web");
         apply();
-        assertThat(keptOn("w")).containsExactly("shop/web:2");
+        assertThat(keptOn("w")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2");
     }
 
     @Test
@@ -126,7 +139,7 @@ class KeptImagesTest extends FleetFixture {
         assertThat(result.exit()).isNotZero();
         assertThat(unwrap(result.out() + result.err()))
                 .contains("cannot keep the image of service.web", "manifest for shop/web:2 not found");
-        assertThat(keptOn("m")).containsExactly("shop/web:2");
+        assertThat(keptOn("m")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2");
         assertThat(keptOn("w")).containsExactly("shop/web:1");
     }
 

@@ -6,6 +6,7 @@ import io.skep.cli.scenarios.harness.TrialResult;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulation.SimulationHarness;
 import io.skep.plans.warning.PlanWarnings;
+import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,19 @@ final class FleetDifferences {
             boolean isJudged = harness.disturbances().hadOutage()
                     && result.operation().verb().equals("apply")
                     && !startsWholeSwarm(result);
-            return isJudged ? new FleetDifferences(harness, shape, contents).find() : List.of();
+            List<Unmade> unmade = isJudged ? new FleetDifferences(harness, shape, contents).find() : List.of();
+            return unmade.stream()
+                    .filter(change -> !isNamedAsHeld(result, change))
+                    .toList();
+        }
+
+        /** The plan leaves out what a rollback holds, and says so. */
+        private static boolean isNamedAsHeld(TrialResult result, Unmade change) {
+            return result.plan().stream()
+                    .flatMap(plan -> plan.warnings().stream())
+                    .flatMap(warning -> warning.tag().stream())
+                    .anyMatch(tag -> tag.id().equals(ServiceWarnings.RELEASE_HELD.id())
+                            && tag.resources().contains(change.address()));
         }
 
         /** Such a plan cannot read the swarm, and its warning says that work may be left. */

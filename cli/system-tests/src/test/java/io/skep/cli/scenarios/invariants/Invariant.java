@@ -5,6 +5,7 @@ import io.skep.cli.scenarios.invariants.commands.CommandDidItsJob;
 import io.skep.cli.scenarios.invariants.commands.HostsWithinImpact;
 import io.skep.cli.scenarios.invariants.commands.NoPendingEditApplied;
 import io.skep.cli.scenarios.invariants.commands.RefusalChangesNothing;
+import io.skep.cli.scenarios.invariants.commands.RollbackHolds;
 import io.skep.cli.simulation.SimulationHarness;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public interface Invariant {
                 new HostsWithinImpact(),
                 new NoPendingEditApplied(),
                 new RefusalChangesNothing(),
+                new RollbackHolds(),
                 new CommandDidItsJob());
     }
 }

@@ -137,6 +137,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_when_releases_are_rolled_back() throws Exception {
+        runSeries(new Series("rolling back", RollbackScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void invariants_hold_with_commands_between_applies() throws Exception {
         runSeries(new Series("commanding", CommandScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }

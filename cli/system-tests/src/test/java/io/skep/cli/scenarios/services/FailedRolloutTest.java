@@ -95,7 +95,7 @@ class FailedRolloutTest {
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
         fleet.edit("web:1", "web:2");
         assertThat(fleet.runExpecting(11, "apply", "-auto-approve"))
-                .containsPattern("serves web:1\\S* with 3 of 3 tasks.* set its image to \"web:1\\S*\" in the topology");
+                .containsPattern("serves web:1\\S* with 3 of 3 tasks.* rollback web");
 
         fleet.edit("web:2", "web:1");
         fleet.runSuccessfully("apply", "-auto-approve");
@@ -128,8 +128,8 @@ class FailedRolloutTest {
         fleet.edit("web:1", "web:2");
 
         assertThat(fleet.run("apply", "-auto-approve").err().replaceAll("\\s+", " "))
-                .contains("Service web is down", "the previous release, which does not run either")
-                .doesNotContain("last good");
+                .contains("Service web is down", "no earlier release")
+                .doesNotContain("rollback web");
     }
 
     @Test
@@ -142,8 +142,9 @@ class FailedRolloutTest {
         Files.writeString(directory.resolve("image"), "tiger:2");
 
         assertThat(fleet.run("apply", "-auto-approve").err())
-                .containsIgnoringWhitespaces("restore its image")
+                .containsIgnoringWhitespaces("serves a sensitive image")
                 .doesNotContain("tiger");
+        assertThat(fleet.runSuccessfully("rollback", "web", "-auto-approve")).doesNotContain("tiger");
     }
 
     @Test

@@ -171,7 +171,7 @@ class MistakenReleasesTest {
                         "made no progress for 2s",
                         "waiting for its health check to pass",
                         "serves web:1 with 1 of 1 task",
-                        "To get the last good release back instead, set its image to \"web:1\"");
+                        "To take the whole release back");
     }
 
     @ParameterizedTest

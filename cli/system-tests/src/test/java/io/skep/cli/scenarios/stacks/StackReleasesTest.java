@@ -51,14 +51,13 @@ class StackReleasesTest {
 
         for (int attempt = 0; attempt < 3; attempt++) {
             assertThat(fleet.runExpecting(exit, "apply", "-auto-approve"))
-                    .containsSubsequence(
-                            "Next steps", "shop_web " + now, "set its image to \"" + good + "\" in the Compose file");
+                    .containsSubsequence("Next steps", "shop_web " + now, "rollback shop");
         }
         String status = fleet.run("status").out();
         assertThat(status.indexOf("logs shop_web")).as(status).isBetween(0, status.indexOf(" apply\n"));
         assertThat(status).doesNotContain("outside of skep");
 
-        writeService("image: '" + good + "'");
+        fleet.runSuccessfully("rollback", "shop", "-auto-approve");
         fleet.runSuccessfully("apply", "-auto-approve");
 
         assertThat(image(fleet)).isEqualTo(good);

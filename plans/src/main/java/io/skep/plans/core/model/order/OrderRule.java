@@ -5,6 +5,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Enforces one guarantee about the order of steps, such as keeping the quorum. The planner adds the edges that follow from
@@ -63,6 +64,14 @@ public interface OrderRule {
      */
     default Map<Address, String> defers(StepGraph graph, PlanContext context) {
         return Map.of();
+    }
+
+    /**
+     * Returns the resources that the plan leaves as they are, whatever differs, as after a rollback. Called once, before there are
+     * steps, with a context that has every change.
+     */
+    default Set<Address> holds(PlanContext context) {
+        return Set.of();
     }
 
     /**

@@ -18,12 +18,21 @@ public final class NoPendingEditApplied implements Invariant {
     public Optional<String> findViolation(SimulationHarness harness, TrialResult result) {
         return result.command()
                 .flatMap(run -> FleetSnapshot.firstDifference(
-                                run.before().configuration(), run.after().configuration())
+                                configuration(run, run.before()), configuration(run, run.after()))
                         .or(() -> FleetSnapshot.firstDifference(
                                 storedSpecs(result.priorState()),
                                 storedSpecs(harness.store().load())))
                         .or(() -> findEditedCondition(run))
                         .map(change -> change + " was changed by " + run));
+    }
+
+    /** A rollback is there to change its service's spec. {@link RollbackHolds} checks to what. */
+    private static Map<String, String> configuration(CommandRun run, FleetSnapshot snapshot) {
+        Map<String, String> configuration = new TreeMap<>(snapshot.configuration());
+        if (run.is("rollback")) {
+            configuration.remove("spec of " + run.arguments().get(1));
+        }
+        return configuration;
     }
 
     private static Map<String, Object> storedSpecs(Optional<State> state) {

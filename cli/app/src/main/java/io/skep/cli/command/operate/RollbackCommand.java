@@ -1,0 +1,105 @@
+package io.skep.cli.command.operate;
+
+import io.skep.cli.operation.Approval;
+import io.skep.cli.operation.CommandRun;
+import io.skep.cli.session.SessionFlags;
+import io.skep.cli.session.TopologyCommand;
+import io.skep.cli.session.UsesFlags;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.view.RollbackView;
+import io.skep.plans.core.command.AppliedCluster;
+import io.skep.plans.core.command.ChosenSteps;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.service.release.ReleaseState;
+import io.skep.swarm.service.release.RollbackOperation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Takes a stack or a service back to the last release that ran whole. */
+@Command(
+        name = "rollback",
+        description = {
+            "Take a stack or a service back to its last whole release.",
+            "Restores the images, variables, configs and secrets of its services and scheduled jobs. Runs no migration, and leaves data as it is.",
+            "-exclude leaves a service as it is. A plain apply leaves the others rolled back, until their definition changes."
+        },
+        footer = {"  skep rollback shop", "  skep rollback shop -exclude=db", "  skep rollback -lift shop"})
+@UsesFlags({
+    SessionFlags.PARALLELISM,
+    SessionFlags.LOCKING,
+    SessionFlags.INPUT,
+    SessionFlags.IMPACT,
+    SessionFlags.EXCLUDING
+})
+public final class RollbackCommand extends TopologyCommand {
+
+    @Parameters(paramLabel = "STACK", description = "The stack, or a service that is in none.")
+    private String name = "";
+
+    @Option(names = "--lift", description = "Lift the hold, so that the next apply releases the topology's version.")
+    private boolean lift;
+
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
+    private boolean autoApprove;
+
+    @Override
+    public Integer call() throws Exception {
+        return CommandRun.run(options, /* mayAsk= */ !autoApprove && !lift, run -> lift ? lift(run) : rollBack(run));
+    }
+
+    private ExitCode rollBack(CommandRun run) throws InterruptedException {
+        AppliedCluster cluster = run.refresh();
+        ReleaseState release = RollbackOperation.find(cluster.state(), name);
+        List<String> excludes = run.session().options().excludes();
+        RollbackOperation operation;
+        try {
+            operation = RollbackOperation.of(cluster.view(), release, excludes);
+        } catch (RemoteException e) {
+            throw new UserError("Nothing was changed: " + e.getMessage(), e);
+        }
+        ChosenSteps steps = operation.steps();
+        RollbackView view = new RollbackView(operation);
+        if (options.output().json()) {
+            out().println(JsonWriter.toJson(view.json()));
+        } else {
+            run.print(
+                    steps.isEmpty()
+                            ? "No changes. The " + release.subject() + " already runs its last whole release."
+                            : view.text());
+        }
+        if (steps.isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        List<String> arguments = new ArrayList<>(List.of(name));
+        excludes.forEach(service -> arguments.add("-exclude=" + service));
+        NextStep resume = NextStep.skep("rollback", arguments);
+        Optional<ExitCode> failure = run.execute(
+                cluster, steps, run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove), resume);
+        if (failure.isEmpty()) {
+            run.print("\nRolled back " + release.subject() + ". An apply leaves it so until its definition changes.");
+        }
+        return failure.orElse(ExitCode.SUCCESS);
+    }
+
+    private ExitCode lift(CommandRun run) throws InterruptedException {
+        AppliedCluster cluster = run.refresh();
+        ReleaseState release = RollbackOperation.find(cluster.state(), name);
+        if (!release.isHeld()) {
+            run.print("No changes. No rollback holds " + release.subject() + ".");
+            return ExitCode.SUCCESS;
+        }
+        Optional<ExitCode> failure = run.execute(
+                cluster, RollbackOperation.liftHold(release), Approval.NONE, NextStep.skep("rollback", "-lift", name));
+        if (failure.isEmpty()) {
+            run.print("\nThe next apply releases " + release.subject() + " as the topology has it.");
+        }
+        return failure.orElse(ExitCode.SUCCESS);
+    }
+}

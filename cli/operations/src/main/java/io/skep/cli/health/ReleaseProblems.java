@@ -1,0 +1,79 @@
+package io.skep.cli.health;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.resource.Address;
+import io.skep.provision.problem.Problem;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.service.release.HalfRelease;
+import io.skep.swarm.service.release.ReleaseState;
+import io.skep.swarm.service.release.ReleaseSubject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the stacks that are between two releases, or that a rollback holds. */
+record ReleaseProblems(HealthInputs inputs) {
+
+    List<Problem> find() {
+        List<Problem> problems = new ArrayList<>();
+        for (ReleaseState release : ReleaseState.allOf(inputs.state())) {
+            HalfRelease half = new HalfRelease(release, this::wasRolledBackBySwarm);
+            if (release.isHeld()) {
+                problems.add(held(release.subject()));
+            } else if (half.isMixed()) {
+                problems.add(Problem.warning(
+                        "release",
+                        subjectOf(release.subject()),
+                        half.headline(),
+                        half.describe(),
+                        Stream.concat(half.offer().stream(), Stream.of(NextStep.skep("apply")))
+                                .toList()));
+            }
+        }
+        return problems;
+    }
+
+    /** Returns the offer to take back the unfinished release that a service is part of. */
+    Optional<NextStep> rollbackOffer(Address service) {
+        return ReleaseState.allOf(inputs.state()).stream()
+                .filter(release -> release.services().stream()
+                        .anyMatch(member -> member.address().equals(service)))
+                .findFirst()
+                .flatMap(release -> new HalfRelease(release, this::wasRolledBackBySwarm).offer());
+    }
+
+    /** Returns the services of the held stacks. Their unfinished changes are those that the rollback has taken back. */
+    Set<Address> heldServices() {
+        return ReleaseState.allOf(inputs.state()).stream()
+                .filter(ReleaseState::isHeld)
+                .flatMap(release -> release.services().stream())
+                .map(ReleaseState.Member::address)
+                .collect(Collectors.toSet());
+    }
+
+    private static Problem held(ReleaseSubject subject) {
+        return Problem.warning(
+                "release",
+                subjectOf(subject),
+                "The " + subject + " is rolled back",
+                "an apply leaves it so until its definition changes",
+                Problem.manual("Release a fix. To release the topology's version as it is, run `skep rollback -lift "
+                        + subject.name() + "` and apply."));
+    }
+
+    private static Problem.Subject subjectOf(ReleaseSubject subject) {
+        return subject.isStack()
+                ? Problem.Subject.of(Problem.SubjectKind.RESOURCE, "stack." + subject.name())
+                : Problem.Subject.of(Problem.SubjectKind.SERVICE, subject.name());
+    }
+
+    private boolean wasRolledBackBySwarm(Address service) {
+        return inputs.currentSwarm().stream()
+                .flatMap(swarm -> swarm.services().stream())
+                .anyMatch(found -> found.name().equals(ObjectNames.dockerName(service))
+                        && found.updateState().equals("rollback_completed"));
+    }
+}

@@ -1,0 +1,95 @@
+package io.skep.swarm.service.release;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.document.KeptRelease;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.secret.SwarmContent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Removes the kept releases that no rollback can return to, with the secrets and configs that stayed only for them. */
+public final class OldReleases {
+    private OldReleases() {}
+
+    /** Removes each release that a newer one has succeeded, or whose services are all gone. */
+    @RequiresEffect(Effect.RemovesObject.class)
+    public static void remove(EngineApi manager, ApplyContext context) throws RemoteException, InterruptedException {
+        Map<String, KeptRelease> newest = new HashMap<>();
+        List<KeptRelease> all = KeptRelease.list(manager, context.ownership());
+        all.forEach(release -> newest.put(release.subject(), release));
+        Set<String> existing = all.isEmpty()
+                ? Set.of()
+                : SwarmService.list(manager).stream().map(SwarmService::name).collect(Collectors.toSet());
+        List<KeptRelease> old = new ArrayList<>();
+        Set<String> unneededIds = new HashSet<>();
+        Set<String> neededIds = idsInState(context);
+        for (KeptRelease release : all) {
+            List<SwarmService> services = release.services();
+            boolean stays = release.equals(newest.get(release.subject()))
+                    && services.stream().map(SwarmService::name).anyMatch(existing::contains);
+            services.forEach(service ->
+                    (stays ? neededIds : unneededIds).addAll(service.template().contentIds()));
+            if (!stays) {
+                old.add(release);
+            }
+        }
+        unneededIds.removeAll(neededIds);
+        // The release goes last, because nothing else tells that its secrets are left over.
+        if (unneededIds.isEmpty() || removeContents(manager, context, unneededIds)) {
+            for (KeptRelease release : old) {
+                manager.delete(ContentKind.CONFIG.objectPath(release.id()));
+            }
+        }
+    }
+
+    /** Returns the secrets and configs that the state has, and that this apply does not remove. */
+    private static Set<String> idsInState(ApplyContext context) {
+        Set<String> ids = new HashSet<>();
+        for (ContentKind kind : ContentKind.values()) {
+            context.outputs(kind.keyword()).forEach((address, outputs) -> {
+                if (!context.isBeingRemoved(address)) {
+                    ObjectOutputs.of(outputs).id().ifPresent(ids::add);
+                }
+            });
+        }
+        return ids;
+    }
+
+    /** Removes those of the secrets and configs that skep has created. Returns false if a service still uses one. */
+    @RequiresEffect(Effect.RemovesObject.class)
+    private static boolean removeContents(EngineApi manager, ApplyContext context, Set<String> ids)
+            throws RemoteException, InterruptedException {
+        boolean removedAll = true;
+        for (ContentKind kind : ContentKind.values()) {
+            for (SwarmContent content : SwarmContent.list(manager, kind)) {
+                if (!ids.contains(content.id())
+                        || OwnerLabels.unmanagedReason(content.labels(), context.ownership())
+                                .isPresent()) {
+                    continue;
+                }
+                try {
+                    manager.delete(kind.objectPath(content.id()));
+                } catch (EngineError error) {
+                    if (!error.engineMessage().contains("in use")) {
+                        throw error;
+                    }
+                    removedAll = false;
+                }
+            }
+        }
+        return removedAll;
+    }
+}

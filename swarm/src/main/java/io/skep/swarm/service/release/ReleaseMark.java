@@ -1,0 +1,51 @@
+package io.skep.swarm.service.release;
+
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+
+/**
+ * What the state notes of a service when an apply has sent it a release, or a rollback has taken it back. A release may take
+ * several applies, called its attempts. The mark with the highest number in a stack says where that stack stands.
+ *
+ * @param number counts the attempts and rollbacks of the stack; 0 if the service has had neither
+ * @param since the number of the release's first attempt
+ * @param awaited the addresses of the services that the attempt changes. After a rollback, those that it never reached.
+ * @param rolledBack whether a rollback has taken the service back
+ * @param lifted whether the user has lifted that rollback's hold
+ */
+public record ReleaseMark(long number, long since, List<String> awaited, boolean rolledBack, boolean lifted) {
+    private static final String OUTPUT = "release";
+    private static final SpecReader<ReleaseMark> READER = SpecReader.of(ReleaseMark.class);
+
+    /** Reads the mark from a service's outputs. */
+    public static ReleaseMark of(Entries outputs) {
+        return READER.read(outputs.get(OUTPUT) instanceof Entries mark ? mark : Entries.NONE);
+    }
+
+    /** Returns the output that holds this mark. */
+    public Entries toOutputs() {
+        Entries mark = Entries.NONE
+                .with("number", Values.number(number))
+                .with("since", Values.number(since))
+                .with("awaited", Values.texts(awaited))
+                .with("rolled_back", Values.bool(rolledBack))
+                .with("lifted", Values.bool(lifted));
+        return Entries.NONE.with(OUTPUT, mark);
+    }
+
+    /** Returns whether this attempt follows a release that ran whole, which is then the one to keep. */
+    boolean beginsRelease() {
+        return number == since;
+    }
+
+    /** Returns whether a plain apply leaves the stack as a rollback has left it. */
+    boolean isHold() {
+        return rolledBack && !lifted;
+    }
+
+    ReleaseMark withLifted() {
+        return new ReleaseMark(number, since, awaited, rolledBack, /* lifted= */ true);
+    }
+}

@@ -1,0 +1,136 @@
+package io.skep.swarm.service.release;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.order.OrderRule;
+import io.skep.plans.core.model.order.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.warning.ServiceWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds a stack that was rolled back at its earlier release, until its definition changes or the user lifts the hold. Also warns
+ * of a rollback that gives newer data to an older image.
+ */
+public final class RollbackRules implements OrderRule {
+
+    @Override
+    public Stage stage() {
+        return Stage.CHECKS;
+    }
+
+    @Override
+    public Set<Address> holds(PlanContext context) {
+        Set<Address> held = new TreeSet<>();
+        for (ReleaseState release : ReleaseState.allOf(context)) {
+            if (release.isHeld() && !isRedefined(context, release)) {
+                servicesOf(context, release).forEach(service -> held.addAll(heldWith(context, service)));
+            }
+        }
+        return held;
+    }
+
+    /** A held service goes on using what the failed release was to remove, such as a network. */
+    private static List<Address> heldWith(PlanContext context, Address service) {
+        SortedSet<Address> used = context.storedDependencies(service);
+        Stream<Address> leaving = Stream.of(Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG)
+                .flatMap(kind -> context.addresses(kind).stream())
+                .filter(object -> used.contains(object.withoutDeposedSuffix())
+                        && context.change(object) instanceof Change.Delete);
+        return Stream.concat(Stream.of(service), leaving).toList();
+    }
+
+    /** Returns the services of the state and of the topology. */
+    private static SortedSet<Address> servicesOf(PlanContext context, ReleaseState release) {
+        SortedSet<Address> services = new TreeSet<>(context.desiredAddresses(Kinds.SERVICE));
+        services.removeIf(
+                service -> !ReleaseSubject.of(service, context.spec(service).orElse(Entries.NONE))
+                        .equals(release.subject()));
+        release.services().forEach(member -> services.add(member.address()));
+        return services;
+    }
+
+    /**
+     * Returns whether the topology has another version than the one that was rolled back. The state has that version of each
+     * service that the release has reached, so the others cannot tell.
+     */
+    private static boolean isRedefined(PlanContext context, ReleaseState release) {
+        List<String> neverReached = release.latest().awaited();
+        SortedSet<Address> services = servicesOf(context, release);
+        boolean isRemoved = services.stream().noneMatch(context.desiredAddresses(Kinds.SERVICE)::contains);
+        return isRemoved
+                || services.stream().anyMatch(service -> switch (context.change(service)) {
+                    case Change.Create _ ->
+                        !neverReached.contains(service.toString())
+                                && (context.isEdited(service) || context.observed(service) instanceof Observed.Absent);
+                    case Change.Update _ ->
+                        !neverReached.contains(service.toString())
+                                && (context.isEdited(service) || getsNewContent(context, service));
+                    case Change.Replace replace ->
+                        replace.cause() != Change.Cause.DIFFERENCES || context.isEdited(service);
+                    case Change.NoOp _ -> context.isEdited(service);
+                    // What is removed goes last, so the failed release may have been the one to remove it.
+                    case Change.Delete _, Change.Forget _ -> false;
+                });
+    }
+
+    private static boolean getsNewContent(PlanContext context, Address service) {
+        return ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).contents().stream()
+                .anyMatch(context::isEdited);
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (ReleaseState release : ReleaseState.allOf(context)) {
+            List<Address> services = release.services().stream()
+                    .map(ReleaseState.Member::address)
+                    .toList();
+            if (release.isHeld() && services.stream().anyMatch(context::isHeld)) {
+                warnings.add(ServiceWarnings.RELEASE_HELD
+                        .about(services, "The " + release.subject() + " was rolled back, and this plan leaves it so.")
+                        .withHint(
+                                "A change to its definition is released as usual. To release it as it is, first run `skep rollback -lift "
+                                        + release.subject().name() + "`."));
+            }
+        }
+        for (StepGraph.Node node : graph.steps()) {
+            if (node.step() instanceof RollBackService rollback && rollback.changesImage()) {
+                olderImageOnVolume(context, rollback.address()).ifPresent(warnings::add);
+            }
+        }
+        return warnings;
+    }
+
+    private static Optional<Diagnostic> olderImageOnVolume(PlanContext context, Address service) {
+        Set<String> declared = LocalVolumeSpec.desired(context).values().stream()
+                .map(LocalVolumeSpec::name)
+                .collect(Collectors.toSet());
+        String name = ObjectNames.dockerName(service);
+        return ServiceSpec.of(context.storedSpec(service)).mounts().stream()
+                .flatMap(mount -> mount.source().known().stream())
+                .filter(declared::contains)
+                .findFirst()
+                .map(volume -> ServiceWarnings.OLDER_IMAGE_ON_VOLUME
+                        .about(
+                                service,
+                                "Service " + name + " goes back to an older image, but its volume " + volume
+                                        + " keeps the data that the newer one has written.")
+                        .withHint("If the older image may not read that data, leave the service as it is with -exclude="
+                                + name + "."));
+    }
+}

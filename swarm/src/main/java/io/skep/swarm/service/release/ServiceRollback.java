@@ -1,0 +1,82 @@
+package io.skep.swarm.service.release;
+
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.OwnerLabels;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.secret.ContentKind;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The way of one service back to a kept release. Its containers, ports and labels go back. How many tasks it has, where they run
+ * and how they are updated stay as they are, because hosts and volumes may have changed since.
+ */
+public record ServiceRollback(SwarmService running, SwarmService kept) {
+
+    /** Returns the spec to send. */
+    ObjectNode restoredSpec() {
+        ObjectNode spec = (ObjectNode) running.spec().deepCopy();
+        ObjectNode template = (ObjectNode) kept.template().json().deepCopy();
+        copy(running.template().json(), template, "ForceUpdate");
+        copy(running.template().json(), template, "Placement");
+        if (template.get("Placement") instanceof ObjectNode placement) {
+            // The platforms are those of the image.
+            copy(kept.template().json().path("Placement"), placement, "Platforms");
+        }
+        spec.set("TaskTemplate", template);
+        copy(kept.spec(), spec, "EndpointSpec");
+        ObjectNode labels = spec.withObjectProperty("Labels");
+        labels.remove(OwnerLabels.userLabels(running.labels()).entries().keySet());
+        OwnerLabels.userLabels(kept.labels()).entries().keySet().forEach(label -> copy(kept.labels(), labels, label));
+        return spec;
+    }
+
+    private static void copy(JsonNode from, ObjectNode to, String field) {
+        if (from.has(field)) {
+            to.set(field, from.get(field).deepCopy());
+        } else {
+            to.remove(field);
+        }
+    }
+
+    /** Returns whether the service has another spec, or still has tasks of one. */
+    boolean isNeeded() {
+        return changesSpec() || running.hasUnfinishedUpdate();
+    }
+
+    public boolean changesSpec() {
+        return !EngineJson.isEquivalent(restoredSpec(), running.spec());
+    }
+
+    public boolean changesImage() {
+        return !running.image().equals(kept.image());
+    }
+
+    /** Returns the names of the variables that go back, or that the kept release did not have. */
+    public SortedSet<String> variables() {
+        return differing(service -> service.template().env(), variable -> variable.split("=", 2)[0]);
+    }
+
+    /** Returns the file names of the secrets or configs that go back. */
+    public SortedSet<String> files(ContentKind kind) {
+        String pointer = kind == ContentKind.SECRET ? "/ContainerSpec/Secrets" : "/ContainerSpec/Configs";
+        return differing(
+                service -> service.template().json().at(pointer).valueStream().toList(),
+                file -> file.at("/File/Name").asString(""));
+    }
+
+    private <T> SortedSet<String> differing(Function<SwarmService, List<T>> items, Function<T, String> name) {
+        List<T> now = items.apply(running);
+        List<T> then = items.apply(kept);
+        return Stream.concat(now.stream(), then.stream())
+                .filter(item -> !now.contains(item) || !then.contains(item))
+                .map(name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
