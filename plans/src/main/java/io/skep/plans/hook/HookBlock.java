@@ -108,8 +108,7 @@ public final class HookBlock implements BlockType {
         if (spec.timeout().is(Duration.ZERO)) {
             report(block, TIMEOUT, "\"timeout\" must be greater than zero.");
         }
-        return List.of(new Resource(
-                block.address(), body, block.dependencies(), block.range().toString()));
+        return List.of(block.toResource(body));
     }
 
     private static void validateCommand(EvaluatedBlock block) {

@@ -35,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -234,13 +232,8 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
             if (evaluated.diagnostics().hasErrors()) {
                 return List.of();
             }
-            SortedSet<Address> dependencies = new TreeSet<>(evaluated.dependencies());
-            dependencies.addAll(provider);
-            return List.of(new Resource(
-                    evaluated.address(),
-                    toSpec.apply((Entries) ObjectView.markSensitive(block, evaluated.body())),
-                    dependencies,
-                    evaluated.range().toString()));
+            Entries spec = toSpec.apply((Entries) ObjectView.markSensitive(block, evaluated.body()));
+            return List.of(evaluated.toResource(spec).dependingOn(provider));
         }
     }
 }

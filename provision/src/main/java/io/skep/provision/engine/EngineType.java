@@ -146,11 +146,9 @@ public final class EngineType
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)) {
             return engine;
         }
-        TreeSet<Address> dependsOn = new TreeSet<>(engine.dependencies());
-        dependsOn.add(CertificateAuthority.ADDRESS);
         Entries rotatedTls = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, rotation.get());
-        return new Resource(
-                engine.address(), engine.spec().with(EngineSpec.TLS, rotatedTls), dependsOn, engine.location());
+        return engine.withSpec(engine.spec().with(EngineSpec.TLS, rotatedTls))
+                .dependingOn(CertificateAuthority.ADDRESS);
     }
 
     /**

@@ -112,11 +112,9 @@ public final class FirewallBlock implements NestedBlockType {
             Entries ports = Entries.NONE
                     .with(SWARM_PORTS, swarmPorts(resources, address.node()))
                     .with(TLS_PORT, tlsPort(resources, address.engine()));
-            TreeSet<Address> dependencies = new TreeSet<>(firewall.dependencies());
-            OpaqueValues.origins(List.of(ports)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
             Entries spec =
                     firewall.spec().overlaidWith(ports).with(MEMBER, Values.bool(memberFirewalls.contains(address)));
-            resources.put(address, new Resource(address, spec, dependencies, firewall.location()));
+            resources.put(address, firewall.withSpec(spec).dependingOnOriginsOf(ports));
         }
         if (!memberFirewalls.isEmpty()) {
             List<Resource> tunnels = ofKinds(resources, Set.of(Kinds.WIREGUARD));

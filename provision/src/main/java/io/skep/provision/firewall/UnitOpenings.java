@@ -3,14 +3,12 @@ package io.skep.provision.firewall;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.resource.OnHostType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeSet;
 
 /**
  * The {@code allow} blocks of units. They let a module open what its program needs, although the firewall is declared
@@ -28,23 +26,21 @@ public final class UnitOpenings {
         for (Resource unit : units) {
             Resource firewall =
                     resources.get(OnHostType.hostOf(unit.address(), unit.spec()).as(FirewallType.KIND));
-            TreeSet<Address> dependencies = new TreeSet<>(unit.dependencies());
+            Resource withoutOpenings = unit.withSpec(unit.spec().with(FirewallBlock.ALLOW, Value.NOTHING));
             if (firewall != null && !allowBlocks(unit).isEmpty()) {
                 resources.put(firewall.address(), openedFor(unit, firewall));
-                dependencies.add(firewall.address());
+                resources.put(unit.address(), withoutOpenings.dependingOn(firewall.address()));
+            } else {
+                resources.put(unit.address(), withoutOpenings);
             }
-            Value.Entries spec = unit.spec().with(FirewallBlock.ALLOW, Value.NOTHING);
-            resources.put(unit.address(), new Resource(unit.address(), spec, dependencies, unit.location()));
         }
     }
 
     private static Resource openedFor(Resource unit, Resource firewall) {
         List<Value> blocks = new ArrayList<>(allowBlocks(firewall));
         blocks.addAll(allowBlocks(unit));
-        TreeSet<Address> dependencies = new TreeSet<>(firewall.dependencies());
-        OpaqueValues.origins(allowBlocks(unit)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
         Value.Entries spec = firewall.spec().with(FirewallBlock.ALLOW, new Value.Items(blocks));
-        return new Resource(firewall.address(), spec, dependencies, firewall.location());
+        return firewall.withSpec(spec).dependingOnOriginsOf(new Value.Items(allowBlocks(unit)));
     }
 
     private static List<Value> allowBlocks(Resource resource) {

@@ -110,7 +110,7 @@ public final class HostSettings {
         resources.replaceAll(
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
-                        : new Resource(address, resource.spec(), dependencies(resource), resource.location()));
+                        : resource.withDependencies(dependencies(resource)));
         return topology.with(resources).with(directives(settings)).with(evaluation);
     }
 
@@ -174,13 +174,8 @@ public final class HostSettings {
     private static Resource restartedFor(Resource engine, Address setting) {
         NavigableSet<String> blocks = new TreeSet<>(EngineSpec.of(engine.spec()).restartsFor());
         blocks.add(setting.block().toString());
-        NavigableSet<Address> dependencies = new TreeSet<>(engine.dependencies());
-        dependencies.add(setting);
-        return new Resource(
-                engine.address(),
-                engine.spec().with(EngineSpec.RESTARTS_FOR, Values.texts(List.copyOf(blocks))),
-                dependencies,
-                engine.location());
+        Entries spec = engine.spec().with(EngineSpec.RESTARTS_FOR, Values.texts(List.copyOf(blocks)));
+        return engine.withSpec(spec).dependingOn(setting);
     }
 
     /**

@@ -117,7 +117,7 @@ public final class SettingBlock implements BlockType {
                             .with(DiagnosticKind.VALUE_UNKNOWN));
         }
         if (block.diagnostics().hasErrors()) {
-            return List.of(resource(block, spec));
+            return List.of(block.toResource(spec));
         }
         if (kind.has(Trait.NAMED) && !spec.entries().containsKey("name")) {
             spec = spec.with("name", Values.text(defaultName(block.address())));
@@ -137,12 +137,7 @@ public final class SettingBlock implements BlockType {
         found.warnings()
                 .forEach((field, problem) -> block.diagnostics()
                         .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(range(block, field), problem)));
-        return List.of(resource(block, spec));
-    }
-
-    private static Resource resource(EvaluatedBlock block, Entries spec) {
-        return new Resource(
-                block.address(), spec, block.dependencies(), block.range().toString());
+        return List.of(block.toResource(spec));
     }
 
     private static SourceRange range(EvaluatedBlock block, String field) {

@@ -18,7 +18,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.Ping;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -68,8 +67,8 @@ public abstract class TimerType extends OnHostType implements Pinning {
     static Resource resource(String kind, Resource engine, Entries spec) {
         Address address = engine.address();
         SortedSet<Address> dependencies = new TreeSet<>(Set.of(address, address.host()));
-        OpaqueValues.origins(List.of(spec)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
-        return new Resource(address.as(kind), spec.with(STATUS, ACTIVE), dependencies, engine.location());
+        return new Resource(address.as(kind), spec.with(STATUS, ACTIVE), dependencies, engine.location())
+                .dependingOnOriginsOf(spec);
     }
 
     /**

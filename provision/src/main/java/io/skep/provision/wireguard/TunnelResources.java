@@ -86,7 +86,7 @@ public final class TunnelResources {
         origins(tunnel.spec()).forEach(dependencies::remove);
         origins(spec).filter(Set.copyOf(tunnel.dependencies())::contains).forEach(dependencies::add);
         dependencies.add(host);
-        return new Resource(tunnel.address(), spec, dependencies, tunnel.location());
+        return tunnel.withSpec(spec).withDependencies(dependencies);
     }
 
     private static Stream<Address> origins(Entries spec) {

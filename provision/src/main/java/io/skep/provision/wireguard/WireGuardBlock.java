@@ -108,11 +108,7 @@ public final class WireGuardBlock implements BlockType {
                     .forEach((field, problem) ->
                             block.diagnostics().error("Invalid wireguard", problem, range(block, field)));
         }
-        return List.of(new Resource(
-                block.address(),
-                block.body(),
-                block.dependencies(),
-                block.range().toString()));
+        return List.of(block.toResource(block.body()));
     }
 
     private static SortedMap<String, String> problems(Fields fields) {

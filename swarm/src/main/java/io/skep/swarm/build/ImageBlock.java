@@ -14,8 +14,6 @@ import io.skep.swarm.document.ClusterBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** The {@code image "name" { context = "./app" }} block. */
 public final class ImageBlock implements BlockType {
@@ -77,10 +75,9 @@ public final class ImageBlock implements BlockType {
             }
         }
         validateSecrets(block, spec.rawSecrets());
-        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        spec.buildHost().ifPresent(host -> dependencies.add(host.engine()));
-        return List.of(
-                new Resource(block.address(), body, dependencies, block.range().toString()));
+        List<Address> buildEngine =
+                spec.buildHost().map(Address::engine).stream().toList();
+        return List.of(block.toResource(body).dependingOn(buildEngine));
     }
 
     private static void validateSecrets(EvaluatedBlock block, Value secrets) {

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -113,11 +112,7 @@ public final class ImagePlacement {
     }
 
     private void addDependency(Address dependent, Address dependency) {
-        resources.computeIfPresent(dependent, (_, resource) -> {
-            SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-            dependencies.add(dependency);
-            return new Resource(dependent, resource.spec(), dependencies, resource.location());
-        });
+        resources.computeIfPresent(dependent, (_, resource) -> resource.dependingOn(dependency));
     }
 
     /** Returns the architectures to which a service is limited, or none if it may run on any. */

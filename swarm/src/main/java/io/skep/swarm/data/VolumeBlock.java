@@ -143,10 +143,8 @@ public final class VolumeBlock implements BlockType {
             invalid(block, "name", NAME_RULE + " Set \"name\".");
         }
         Address host = volume.hostAddress();
-        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        dependencies.addAll(List.of(host, host.engine(), host.node(), Cluster.ADDRESS));
-        List<Resource> resources = new ArrayList<>(List.of(
-                new Resource(block.address(), spec, dependencies, block.range().toString())));
+        List<Resource> resources = new ArrayList<>();
+        resources.add(block.toResource(spec).dependingOn(List.of(host, host.engine(), host.node(), Cluster.ADDRESS)));
         if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
 
             BackupSpec.problems(backup)

@@ -10,8 +10,6 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -55,14 +53,9 @@ public record ClusterBlock(
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
         validator.accept(block);
-        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        dependencies.add(Address.of(Kinds.SWARM, "cluster"));
-        dependencies.addAll(references.apply(block.body()));
-        return List.of(new Resource(
-                block.address(),
-                normalize.apply(block.body()),
-                dependencies,
-                block.range().toString()));
+        return List.of(block.toResource(normalize.apply(block.body()))
+                .dependingOn(Address.of(Kinds.SWARM, "cluster"))
+                .dependingOn(references.apply(block.body())));
     }
 
     /** Reports an error at one of a block's attributes, or at the block if the attribute has no location. */

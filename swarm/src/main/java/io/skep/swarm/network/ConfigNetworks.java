@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -88,13 +87,12 @@ public final class ConfigNetworks {
     private static Resource withConfigDependencies(Resource network, List<Resource> configNetworks) {
         Optional<String> configFrom =
                 NetworkSpec.of(network.spec()).configFrom().known();
-        TreeSet<Address> dependencies = new TreeSet<>(network.dependencies());
-        configNetworks.stream()
+        return network.dependingOn(configNetworks.stream()
                 .filter(configNetwork -> configFrom
                         .filter(ConfigNetworkSpec.of(configNetwork.spec()).dockerName(configNetwork.address())::equals)
                         .isPresent())
-                .forEach(configNetwork -> dependencies.add(configNetwork.address()));
-        return withDependencies(network, dependencies);
+                .map(Resource::address)
+                .toList());
     }
 
     private static Resource withResolvedHosts(Resource resource, Map<Address, Resource> resources) {
@@ -108,12 +106,8 @@ public final class ConfigNetworks {
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
         hosts.forEach(host -> dependencies.add(host.engine()));
         dependencies.retainAll(resources.keySet());
-        return withDependencies(
-                resource.withSpec(resource.spec().with(ConfigNetworkSpec.HOSTS, toHostsValue(hosts))), dependencies);
-    }
-
-    private static Resource withDependencies(Resource resource, SortedSet<Address> dependencies) {
-        return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
+        return resource.withSpec(resource.spec().with(ConfigNetworkSpec.HOSTS, toHostsValue(hosts)))
+                .withDependencies(dependencies);
     }
 
     /** Returns the hosts as the value of a spec's {@code hosts} attribute. */

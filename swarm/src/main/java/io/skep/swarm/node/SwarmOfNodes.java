@@ -10,7 +10,6 @@ import io.skep.swarm.manager.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeSet;
 
 /** Connects a topology's nodes to their swarm. */
 public final class SwarmOfNodes {
@@ -28,13 +27,11 @@ public final class SwarmOfNodes {
         if (!nodes.isEmpty()) {
             resources.putIfAbsent(Cluster.ADDRESS, SwarmBlock.defaultResource());
         }
-        resources.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> {
-            TreeSet<Address> dependencies = new TreeSet<>(swarm.dependencies());
-            nodes.stream()
-                    .filter(node -> NodeSpec.of(node.spec()).isManager())
-                    .forEach(node -> dependencies.add(node.address().engine()));
-            return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
-        });
+        List<Address> managerEngines = nodes.stream()
+                .filter(node -> NodeSpec.of(node.spec()).isManager())
+                .map(node -> node.address().engine())
+                .toList();
+        resources.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> swarm.dependingOn(managerEngines));
         // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.
         boolean autolockConfigured = Optional.ofNullable(resources.get(Cluster.ADDRESS))
                 .flatMap(swarm -> SwarmSpec.of(swarm.spec()).autolock().known())

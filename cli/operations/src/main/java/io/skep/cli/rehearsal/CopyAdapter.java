@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Turns the real cluster's resources into those of the copy. The same resource always gives the same result. */
 final class CopyAdapter {
@@ -65,13 +64,8 @@ final class CopyAdapter {
             }
             copy.put(address, new Resource(address, spec, dependencies, resource.location()));
         });
-        copy.replaceAll((address, resource) -> new Resource(
-                address,
-                resource.spec(),
-                resource.dependencies().stream()
-                        .filter(dependency -> copy.containsKey(dependency))
-                        .collect(Collectors.toCollection(TreeSet::new)),
-                resource.location()));
+        copy.replaceAll((_, resource) -> resource.withDependencies(
+                resource.dependencies().stream().filter(copy::containsKey).toList()));
         return copy;
     }
 

@@ -15,7 +15,6 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageType;
@@ -24,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -146,9 +143,8 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
             return stored;
         }
         Entries spec = (Entries) withReferences(stored.spec(), configured.spec());
-        SortedSet<Address> dependencies = new TreeSet<>(stored.dependencies());
-        OpaqueValues.origins(List.of(spec)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
-        return new Resource(stored.address(), spec, dependencies, configured.location());
+        return new Resource(stored.address(), spec, stored.dependencies(), configured.location())
+                .dependingOnOriginsOf(spec);
     }
 
     private Value withReferences(Value stored, Value configured) {

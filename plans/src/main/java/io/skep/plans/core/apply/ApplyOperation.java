@@ -409,9 +409,7 @@ public final class ApplyOperation {
          */
         private SortedMap<Address, Resource> resourcesAfterPlan() {
             TreeMap<Address, Resource> resources = new TreeMap<>();
-            state.resources()
-                    .forEach((address, kept) -> resources.put(
-                            address, new Resource(address, kept.spec(), kept.dependencies(), /* location= */ "")));
+            state.resources().forEach((address, kept) -> resources.put(address, kept.toResource()));
             plan.changes().forEach(change -> resources.remove(change.address()));
             resources.putAll(plan.desired());
             return resources;

@@ -130,7 +130,7 @@ public final class CommandOperation {
         cluster.state().resources().forEach((address, stored) -> {
             boolean isGone = cluster.view().observed(address) instanceof Observed.Absent;
             if (!isGone && !address.isDeposed() && !Kinds.isFromProvider(address.kind())) {
-                existing.put(address, new Resource(address, stored.spec(), stored.dependencies(), /* location= */ ""));
+                existing.put(address, stored.toResource());
             }
         });
         PlanInputs inputs = new PlanInputs(

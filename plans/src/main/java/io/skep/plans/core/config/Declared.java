@@ -41,7 +41,6 @@ public interface Declared extends ResourceType, BlockType {
                 dependencies.add(Address.parseReference(kind, name));
             }
         }
-        return List.of(new Resource(
-                block.address(), block.body(), dependencies, block.range().toString()));
+        return List.of(block.toResource(block.body()).withDependencies(dependencies));
     }
 }

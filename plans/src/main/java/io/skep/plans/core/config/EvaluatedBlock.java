@@ -1,5 +1,6 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
@@ -61,5 +62,10 @@ public record EvaluatedBlock(
     /** Returns a copy with other values. */
     public EvaluatedBlock withBody(Entries other) {
         return new EvaluatedBlock(address, other, sourceRanges, dependencies, range, diagnostics, files);
+    }
+
+    /** Returns a resource with this block's address, dependencies and location. */
+    public Resource toResource(Entries spec) {
+        return new Resource(address, spec, dependencies, range.toString());
     }
 }

@@ -5,7 +5,6 @@ import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.resource.Address;
@@ -141,9 +140,9 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
     }
 
     private boolean isReplacedWith(ResourceState user, Address dependency) {
-        Resource stored = new Resource(user.address(), user.spec(), user.dependencies(), /* location= */ "");
+
         return Sequencing.of(inputs.types().of(dependency)).replacesDependents()
-                && inputs.types().of(user.address()).coupling(stored, dependency) == Coupling.REPLACED;
+                && inputs.types().of(user.address()).coupling(user.toResource(), dependency) == Coupling.REPLACED;
     }
 
     /**

@@ -96,4 +96,9 @@ public record ResourceState(
         changed.add(to);
         return new ResourceState(address, spec, outputs, changed, status, pendingSerial);
     }
+
+    /** Returns the resource as it was last applied. It has no source location. */
+    public Resource toResource() {
+        return new Resource(address, spec, dependencies, /* location= */ "");
+    }
 }

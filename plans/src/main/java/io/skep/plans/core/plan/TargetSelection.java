@@ -298,8 +298,7 @@ final class TargetSelection {
         }
         // A dependent that is replaced goes along only if this dependency forces its replacement.
         ResourceType type = inputs.types().of(dependent);
-        Stream<Resource> stored = inputs.stored(dependent).stream()
-                .map(state -> new Resource(dependent, state.spec(), state.dependencies(), ""));
+        Stream<Resource> stored = inputs.stored(dependent).stream().map(ResourceState::toResource);
         return Stream.concat(inputs.desired(dependent).stream(), stored)
                         .anyMatch(resource -> type.coupling(resource, dependency) == Coupling.REPLACED)
                 || Diffing.of(type)

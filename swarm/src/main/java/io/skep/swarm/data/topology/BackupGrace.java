@@ -33,9 +33,7 @@ final class BackupGrace {
                 .max(Comparator.comparing(BackupGrace::graceOf))
                 .map(service -> backup.spec()
                         .with(BackupSpec.STOP_GRACE_PERIOD, service.spec().get("stop_grace_period")))
-                .ifPresent(spec -> resources.put(
-                        backup.address(),
-                        new Resource(backup.address(), spec, backup.dependencies(), backup.location())));
+                .ifPresent(spec -> resources.put(backup.address(), backup.withSpec(spec)));
     }
 
     private static Duration graceOf(Resource service) {

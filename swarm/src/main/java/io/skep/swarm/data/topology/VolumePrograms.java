@@ -14,8 +14,6 @@ import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Derives the host settings that install rsync and restic for declared volumes. */
@@ -48,12 +46,10 @@ public final class VolumePrograms {
                 .subMap(Address.lowerBound(Kinds.RESTIC), Address.upperBound(Kinds.RESTIC))
                 .keySet());
         for (Resource volume : backedUp) {
-            resources.computeIfPresent(volume.address().as(Kinds.BACKUP), (address, backup) -> {
-                SortedSet<Address> dependencies = new TreeSet<>(backup.dependencies());
-                dependencies.add(ImpliedPackage.RESTIC.address());
-                dependencies.addAll(archives);
-                return new Resource(address, backup.spec(), dependencies, backup.location());
-            });
+            resources.computeIfPresent(
+                    volume.address().as(Kinds.BACKUP),
+                    (_, backup) ->
+                            backup.dependingOn(ImpliedPackage.RESTIC.address()).dependingOn(archives));
         }
     }
 

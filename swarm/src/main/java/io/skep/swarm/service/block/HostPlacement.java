@@ -69,7 +69,7 @@ record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnos
         List<Value> constraints = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
         constraints.add(Values.text("node.labels." + key + "==" + value));
         Entries spec = service.spec().with("constraints", new Value.Items(constraints));
-        resources.put(service.address(), new Resource(service.address(), spec, dependencies, service.location()));
+        resources.put(service.address(), service.withSpec(spec).withDependencies(dependencies));
     }
 
     /** Returns a host's name, or reports why the service cannot be pinned to it. */

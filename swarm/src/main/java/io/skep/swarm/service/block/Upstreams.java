@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -55,10 +53,8 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                         joined.stream().map(ObjectNames::reference))
                 .sorted()
                 .toList();
-        SortedSet<Address> dependencies = new TreeSet<>(service.dependencies());
-        dependencies.addAll(joined);
         Entries spec = service.spec().with("networks", Values.texts(references));
-        resources.put(address, new Resource(address, spec, dependencies, service.location()));
+        resources.put(address, service.withSpec(spec).dependingOn(joined));
     }
 
     /**

@@ -153,11 +153,9 @@ public record StackConverter(
         image.ifPresent(address -> draft.put("image", ImageType.nameOf(address), "image", location));
         Entries body = new ServiceDefaults(spec, service).applyTo(draft.build());
         Resource resource = toResource(block, stack.names().address(Kinds.SERVICE, name), body, location);
-        TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-        image.ifPresent(dependencies::add);
-        dependencies.addAll(DependsOnConverter.convert(composeService));
         List<Resource> resources = new ArrayList<>();
-        resources.add(new Resource(resource.address(), resource.spec(), dependencies, resource.location()));
+        resources.add(
+                resource.dependingOn(image.stream().toList()).dependingOn(DependsOnConverter.convert(composeService)));
         Optional.ofNullable(images.get(name))
                 .filter(built -> built.address().equals(stack.names().address(ImageType.KIND, name)))
                 .ifPresent(resources::add);

@@ -105,9 +105,7 @@ record Relocation(ReadContext context, State state, TopologyEdits topology, Depe
     /** Opens the ports that clients could reach on the silent host, and that a firewall closes on the new one. */
     private List<String> openPorts(Address target) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
-        state.resources()
-                .forEach((address, stored) ->
-                        resources.put(address, new Resource(address, stored.spec(), stored.dependencies(), "")));
+        state.resources().forEach((address, stored) -> resources.put(address, stored.toResource()));
         List<PortFilter> firewalls = Components.firewalls(resources);
         List<Integer> reachable = publishedPorts(dependents.services()).stream()
                 .map(Long::intValue)

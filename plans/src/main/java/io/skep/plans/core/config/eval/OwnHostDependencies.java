@@ -64,8 +64,7 @@ final class OwnHostDependencies {
     static Topology narrow(Topology topology, Function<Address, SortedSet<Address>> explicitDependencies) {
         OwnHostDependencies narrowing = new OwnHostDependencies(topology, explicitDependencies);
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((address, resource) ->
-                new Resource(address, resource.spec(), narrowing.narrowedDependencies(address), resource.location()));
+        resources.replaceAll((address, resource) -> resource.withDependencies(narrowing.narrowedDependencies(address)));
         return topology.with(resources);
     }
 

@@ -45,11 +45,8 @@ final class ProviderDependencies {
      */
     private static SortedMap<Address, Resource> withIndirectDependencies(Topology topology) {
         SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((address, resource) -> new Resource(
-                address,
-                resource.spec(),
-                reachable(topology, resource, dependency -> Kinds.isPassive(dependency.kind())),
-                resource.location()));
+        resources.replaceAll((_, resource) -> resource.withDependencies(
+                reachable(topology, resource, dependency -> Kinds.isPassive(dependency.kind()))));
         return resources;
     }
 

@@ -214,7 +214,7 @@ final class ResourceAssembly {
                         resource.address(),
                         Objects.requireNonNull(lifecycles.get(variable)),
                         (own, rules) -> own.withPreconditions(rules.preconditions())));
-        return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
+        return resource.withDependencies(dependencies);
     }
 
     private void resolveDependency(Address dependency, SortedSet<Address> result, SortedSet<Address> visited) {
