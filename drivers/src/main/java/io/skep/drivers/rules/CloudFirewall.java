@@ -35,11 +35,8 @@ public final class CloudFirewall {
         boolean isShared = CloudProfile.of(driver)
                 .filter(cloud -> cloud.firewall() == CloudProfile.Firewall.SHARED)
                 .isPresent();
-        Collection<Resource> hostsOfFirewall = isShared
-                ? resources
-                        .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
-                        .values()
-                : List.of(resource);
+        Collection<Resource> hostsOfFirewall =
+                isShared ? Address.ofKind(resources, Kinds.HOST).values() : List.of(resource);
         Predicate<CloudPorts> overlaps =
                 open -> open.protocol().equals(protocol) && open.first() <= last && first <= open.last();
         return hostsOfFirewall.stream()

@@ -17,6 +17,7 @@ import io.skep.plans.provider.protocol.ProviderLauncher.Program;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.DurationSyntax;
@@ -89,8 +90,7 @@ public final class InstalledProviders implements Providers {
     /** Returns the version of each installed provider that a state uses, by source address. */
     public static SortedMap<String, String> versionsIn(State state) {
         SortedMap<String, String> versions = new TreeMap<>();
-        state.resources().values().stream()
-                .filter(resource -> resource.address().kind().equals(Kinds.PROVIDER))
+        Address.ofKind(state.resources(), Kinds.PROVIDER).values().stream()
                 .map(resource -> ProviderSpec.of(resource.spec()))
                 .filter(spec -> !spec.source().equals(ProviderCatalog.BUILT_IN))
                 .forEach(spec -> versions.putIfAbsent(spec.source(), spec.version()));

@@ -3,6 +3,7 @@ package io.skep.plans.resource;
 import io.skep.plans.text.value.HclLiterals;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,6 +73,11 @@ public record Address(String module, String kind, String name, Optional<String> 
      */
     public static Address upperBound(String kind) {
         return lowerBound(kind + '\0');
+    }
+
+    /** Returns a view of the entries whose addresses have a kind. It does not visit the other entries. */
+    public static <V> SortedMap<Address, V> ofKind(SortedMap<Address, V> all, String kind) {
+        return all.subMap(lowerBound(kind), upperBound(kind));
     }
 
     /**

@@ -14,7 +14,6 @@ import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -66,7 +65,7 @@ public final class PreloadedImages {
 
     /** Returns whether the engine of any swarm node preloads the image. */
     public PreloadStatus onAnyNode(String image) {
-        Set<PreloadStatus> statuses = resources(Kinds.NODE).stream()
+        Set<PreloadStatus> statuses = Address.ofKind(desired, Kinds.NODE).values().stream()
                 .map(node -> onHost(node.address().host(), image))
                 .collect(Collectors.toSet());
         if (statuses.contains(PreloadStatus.PRELOADED)) {
@@ -115,15 +114,10 @@ public final class PreloadedImages {
     }
 
     private boolean needsBuild(String file) {
-        return resources(Kinds.ARCHIVE).stream().anyMatch(archive -> {
+        return Address.ofKind(desired, Kinds.ARCHIVE).values().stream().anyMatch(archive -> {
             Entries spec = resolveKnown.apply(archive.spec());
             return ArchiveSpec.of(spec).file().known().filter(file::equals).isPresent()
                     && ArchiveType.needsBuild(context, archive.address(), spec);
         });
-    }
-
-    private Collection<Resource> resources(String kind) {
-        return desired.subMap(Address.lowerBound(kind), Address.upperBound(kind))
-                .values();
     }
 }

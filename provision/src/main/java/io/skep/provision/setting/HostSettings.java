@@ -68,13 +68,9 @@ public final class HostSettings {
     public static Topology expand(Topology topology, Diagnostics diagnostics) {
         List<Resource> settings = new ArrayList<>();
         for (SettingKind kind : SettingKinds.all()) {
-            settings.addAll(topology.resources()
-                    .subMap(Address.lowerBound(kind.keyword()), Address.upperBound(kind.keyword()))
-                    .values());
+            settings.addAll(Address.ofKind(topology.resources(), kind.keyword()).values());
         }
-        settings.addAll(topology.resources()
-                .subMap(Address.lowerBound(Kinds.WIREGUARD), Address.upperBound(Kinds.WIREGUARD))
-                .values());
+        settings.addAll(Address.ofKind(topology.resources(), Kinds.WIREGUARD).values());
         return settings.isEmpty() ? topology : new HostSettings(topology, diagnostics).expand(settings);
     }
 

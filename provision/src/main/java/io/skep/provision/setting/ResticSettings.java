@@ -56,7 +56,7 @@ final class ResticSettings {
         List<String> taken = new ArrayList<>();
         // Leave out the hosts that a block of higher precedence serves. Every restic block serves the hosts
         // that it lists. One without "hosts" wins only against the package, on the hosts that need restic.
-        of(Kinds.RESTIC, resources)
+        Address.ofKind(resources, Kinds.RESTIC).values().stream()
                 .forEach(archive -> taken.addAll(listedHosts(archive).orElse(isArchive ? List.of() : needing)));
         return candidates.stream()
                 .filter(host -> taken.stream().noneMatch(host::matches))
@@ -72,13 +72,9 @@ final class ResticSettings {
      * managers, which list the snapshots when a volume's host is lost.
      */
     private static List<String> selectorsOfHostsInNeed(SortedMap<Address, Resource> resources) {
-        Stream<String> withBackups = of(Kinds.BACKUP, resources)
+        Stream<String> withBackups = Address.ofKind(resources, Kinds.BACKUP).values().stream()
                 .map(backup ->
                         OnHostType.hostOf(backup.address(), backup.spec()).toString());
         return Stream.concat(Stream.of("role=manager"), withBackups).toList();
-    }
-
-    private static Stream<Resource> of(String kind, SortedMap<Address, Resource> resources) {
-        return resources.subMap(Address.lowerBound(kind), Address.upperBound(kind)).values().stream();
     }
 }

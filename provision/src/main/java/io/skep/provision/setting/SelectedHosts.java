@@ -146,7 +146,7 @@ final class SelectedHosts {
 
     /** Leaves out the hosts whose node or engine is among the blocks that could not be evaluated. */
     SelectedHosts(SortedMap<Address, Resource> resources, Set<Address> unresolved) {
-        candidates = resources.subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST)).values().stream()
+        candidates = Address.ofKind(resources, Kinds.HOST).values().stream()
                 .filter(host -> !unresolved.contains(host.address().node())
                         && !unresolved.contains(host.address().engine()))
                 .map(host -> {

@@ -42,11 +42,7 @@ public final class TunnelResources {
 
     /** Returns the topology with the tunnels' specs, once each block has one resource for each of its hosts. */
     public static Topology complete(Topology topology, Diagnostics diagnostics) {
-        Map<Address, List<Resource>> meshes = topology
-                .resources()
-                .subMap(Address.lowerBound(Kinds.WIREGUARD), Address.upperBound(Kinds.WIREGUARD))
-                .values()
-                .stream()
+        Map<Address, List<Resource>> meshes = Address.ofKind(topology.resources(), Kinds.WIREGUARD).values().stream()
                 .collect(Collectors.groupingBy(
                         tunnel -> HostSettings.blockInstanceOf(tunnel.address()), TreeMap::new, Collectors.toList()));
         if (meshes.isEmpty()) {

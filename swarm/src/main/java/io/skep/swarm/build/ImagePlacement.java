@@ -40,9 +40,7 @@ public final class ImagePlacement {
 
     /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
     public static void applyTo(SortedMap<Address, Resource> resources) {
-        if (!resources
-                .subMap(Address.lowerBound(ImageType.KIND), Address.upperBound(ImageType.KIND))
-                .isEmpty()) {
+        if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
             new ImagePlacement(resources).placeAll();
         }
     }
@@ -155,8 +153,6 @@ public final class ImagePlacement {
     }
 
     private List<Resource> ofKind(String kind) {
-        return List.copyOf(resources
-                .subMap(Address.lowerBound(kind), Address.upperBound(kind))
-                .values());
+        return List.copyOf(Address.ofKind(resources, kind).values());
     }
 }

@@ -107,8 +107,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
      */
     private static List<Address> selectServices(
             ReadContext context, State state, Map<String, SwarmService> services, Collection<String> requested) {
-        List<Address> managed = state.resources().keySet().stream()
-                .filter(address -> address.is(Kinds.SERVICE))
+        List<Address> managed = Address.ofKind(state.resources(), Kinds.SERVICE).keySet().stream()
                 .filter(address -> Optional.ofNullable(services.get(ObjectNames.dockerName(address)))
                         .filter(service -> ServiceType.isManaged(context, service))
                         .isPresent())

@@ -121,8 +121,7 @@ record ServiceCopy(CopyContext copy) {
         if (output == null) {
             return Stream.of(original);
         }
-        Optional<String> host = copy.state().resources().values().stream()
-                .filter(stored -> stored.address().is(Kinds.NODE))
+        Optional<String> host = Address.ofKind(copy.state().resources(), Kinds.NODE).values().stream()
                 .filter(node -> output.apply(NodeOutputs.of(node.outputs()))
                         .filter(constraint.expected()::equalsIgnoreCase)
                         .isPresent())

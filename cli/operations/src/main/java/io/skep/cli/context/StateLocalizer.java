@@ -99,9 +99,8 @@ public final class StateLocalizer {
      */
     private State withConfiguredProviders(State state) {
         State result = state;
-        for (ResourceState stored : state.resources()
-                .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
-                .values()) {
+        for (ResourceState stored :
+                Address.ofKind(state.resources(), Kinds.PROVIDER).values()) {
             Entries spec = configuredSpecs.get(stored.address());
             // Keep the stored configuration if the new one depends on outputs that are not known yet, or if only the
             // new one contains a stored secret.

@@ -30,15 +30,9 @@ public final class SilentHosts {
 
     public SilentHosts(PlanInputs inputs) {
         this.inputs = inputs;
-        this.hosts =
-                inputs
-                        .state()
-                        .resources()
-                        .subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST))
-                        .keySet()
-                        .stream()
-                        .filter(host -> inputs.reachability(host).isSilent())
-                        .toList();
+        this.hosts = Address.ofKind(inputs.state().resources(), Kinds.HOST).keySet().stream()
+                .filter(host -> inputs.reachability(host).isSilent())
+                .toList();
     }
 
     /** Returns all silent hosts. */

@@ -21,8 +21,7 @@ public final class LostHosts {
     private static Optional<Diagnostic> check(PlanInputs inputs, Address host) {
         String names = "-lost names " + host;
         if (!host.is(Kinds.HOST) || inputs.stored(host).isEmpty()) {
-            List<String> known = inputs.state().resources().keySet().stream()
-                    .filter(address -> address.is(Kinds.HOST))
+            List<String> known = Address.ofKind(inputs.state().resources(), Kinds.HOST).keySet().stream()
                     .map(Address::toString)
                     .toList();
             return Optional.of(Diagnostic.error("Lost host is not in the state", names + ", which is not in the state.")

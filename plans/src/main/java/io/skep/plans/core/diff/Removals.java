@@ -75,8 +75,7 @@ public record Removals(PlanInputs inputs) {
 
     /** A forgotten engine gives up the volumes of its host, which only a flag may do. */
     private boolean holdsVolume(Address host) {
-        return inputs.state().resources().keySet().stream()
-                .filter(address -> address.is(Kinds.VOLUME))
+        return Address.ofKind(inputs.state().resources(), Kinds.VOLUME).keySet().stream()
                 .anyMatch(volume -> OnHosts.hostsOf(inputs.types().of(volume), volume, inputs.storedSpec(volume))
                         .contains(host));
     }

@@ -30,9 +30,7 @@ record PreloadedServices(Set<Address> addresses) {
     static PreloadedServices read(RefreshView view) {
         Map<String, PreloadStatus> statuses = new HashMap<>();
         Set<Address> addresses = new TreeSet<>();
-        for (Resource service : view.desired()
-                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
-                .values()) {
+        for (Resource service : Address.ofKind(view.desired(), Kinds.SERVICE).values()) {
             if (BuiltImages.isBuilt(service.spec().get("image"))) {
                 continue;
             }

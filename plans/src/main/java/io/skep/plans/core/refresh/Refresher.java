@@ -213,7 +213,7 @@ public final class Refresher {
         private SortedMap<Address, Entries> desiredSpecs(String kind) {
             DeferredValues values = view.deferredValues();
             TreeMap<Address, Entries> specs = new TreeMap<>();
-            desired.subMap(Address.lowerBound(kind), Address.upperBound(kind))
+            Address.ofKind(desired, kind)
                     .forEach((address, resource) -> specs.put(address, values.resolveKnown(resource.spec())));
             return specs;
         }

@@ -45,7 +45,7 @@ public final class ResourceOutputs {
      * thousands of nodes requests all of them.
      */
     public SortedMap<Address, Entries> ofKind(String kind) {
-        return Collections.unmodifiableSortedMap(outputs.subMap(Address.lowerBound(kind), Address.upperBound(kind)));
+        return Collections.unmodifiableSortedMap(Address.ofKind(outputs, kind));
     }
 
     /**

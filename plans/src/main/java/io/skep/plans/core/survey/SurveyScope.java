@@ -20,9 +20,7 @@ public record SurveyScope(Function<String, SortedMap<Address, Entries>> desired,
         return new SurveyScope(
                 kind -> {
                     TreeMap<Address, Entries> specs = new TreeMap<>();
-                    resources
-                            .subMap(Address.lowerBound(kind), Address.upperBound(kind))
-                            .forEach((address, resource) -> specs.put(address, resource.spec()));
+                    Address.ofKind(resources, kind).forEach((address, resource) -> specs.put(address, resource.spec()));
                     return specs;
                 },
                 parallelism);

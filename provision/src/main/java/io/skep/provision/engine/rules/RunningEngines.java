@@ -83,8 +83,7 @@ public record RunningEngines(State state, RefreshResult refresh) {
     }
 
     private List<Workload> workloads(String kind) {
-        return state.resources().values().stream()
-                .filter(stored -> stored.address().is(kind))
+        return Address.ofKind(state.resources(), kind).values().stream()
                 .map(stored -> new Workload(
                         refresh.context().observed(stored.address()),
                         Optional.of(stored.spec()),

@@ -74,8 +74,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     }
 
     private static List<String> clientNames(State state) {
-        return state.resources().keySet().stream()
-                .filter(each -> each.kind().equals(ClientType.KIND))
+        return Address.ofKind(state.resources(), ClientType.KIND).keySet().stream()
                 .map(Address::name)
                 .toList();
     }

@@ -47,11 +47,7 @@ public final class DeclaredVolumes {
      * that they imply. The caller must still expand the {@code package} blocks in the result.
      */
     public static Topology complete(Topology topology, Diagnostics diagnostics) {
-        List<Resource> volumes = topology
-                .resources()
-                .subMap(Address.lowerBound(Kinds.VOLUME), Address.upperBound(Kinds.VOLUME))
-                .values()
-                .stream()
+        List<Resource> volumes = Address.ofKind(topology.resources(), Kinds.VOLUME).values().stream()
                 .filter(volume -> LocalVolumeSpec.ifLocal(volume.spec()).isPresent())
                 .toList();
         return volumes.isEmpty()
@@ -96,7 +92,7 @@ public final class DeclaredVolumes {
     private void warnIfOnHost(Resource backup) {
         if (backup.spec().get("repository") instanceof Value.Text(String path)
                 && path.startsWith("/")
-                && resources.subMap(Address.lowerBound(Kinds.MOUNT), Address.upperBound(Kinds.MOUNT)).values().stream()
+                && Address.ofKind(resources, Kinds.MOUNT).values().stream()
                         .noneMatch(mount -> (path + "/")
                                 .startsWith(Values.textOf(mount.spec(), "path").orElse("") + "/"))) {
             diagnostics.add(VolumeWarnings.BACKUP_ON_SAME_HOST
@@ -167,9 +163,7 @@ public final class DeclaredVolumes {
     }
 
     private List<Resource> services() {
-        return List.copyOf(resources
-                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
-                .values());
+        return List.copyOf(Address.ofKind(resources, Kinds.SERVICE).values());
     }
 
     /**

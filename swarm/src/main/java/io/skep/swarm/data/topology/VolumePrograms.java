@@ -42,9 +42,8 @@ public final class VolumePrograms {
                 Stream.concat(Stream.of("role=manager"), hosts.distinct()).toList(),
                 location);
         // The hosts that a restic block selects are taken off the package when the settings are expanded.
-        Set<Address> archives = Set.copyOf(resources
-                .subMap(Address.lowerBound(Kinds.RESTIC), Address.upperBound(Kinds.RESTIC))
-                .keySet());
+        Set<Address> archives =
+                Set.copyOf(Address.ofKind(resources, Kinds.RESTIC).keySet());
         for (Resource volume : backedUp) {
             resources.computeIfPresent(
                     volume.address().as(Kinds.BACKUP),

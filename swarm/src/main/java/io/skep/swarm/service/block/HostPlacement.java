@@ -105,7 +105,7 @@ record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnos
 
     /** Swarm compares a label's value without regard to case. */
     private void checkNameIsUnique(Resource service, Address host, String name) {
-        resources.subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST)).values().stream()
+        Address.ofKind(resources, Kinds.HOST).values().stream()
                 .filter(other -> !other.address().equals(host))
                 .filter(other ->
                         other.spec().get("name") instanceof Value.Text(String text) && text.equalsIgnoreCase(name))
@@ -118,9 +118,7 @@ record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnos
     /** A service cannot run on one host if it mounts a declared volume of another. */
     private void checkVolumes(Resource service, Set<Address> hosts) {
         List<String> mounted = LocalVolumeSpec.mountedBy(ServiceSpec.of(service.spec()));
-        for (Resource volume : resources
-                .subMap(Address.lowerBound(Kinds.VOLUME), Address.upperBound(Kinds.VOLUME))
-                .values()) {
+        for (Resource volume : Address.ofKind(resources, Kinds.VOLUME).values()) {
             Optional<Address> volumeHost = LocalVolumeSpec.ifLocal(volume.spec())
                     .filter(spec -> mounted.contains(spec.name()))
                     .map(LocalVolumeSpec::hostAddress);

@@ -93,7 +93,7 @@ record PublicPorts(SortedMap<Address, Resource> resources, List<PortFilter> filt
     private List<Address> hostsOf(Entries service) {
         DeclaredPlacement placement = new DeclaredPlacement(resources);
         boolean usesMesh = !ServiceSpec.of(service).ingressPorts().isEmpty();
-        return resources.subMap(Address.lowerBound(Kinds.NODE), Address.upperBound(Kinds.NODE)).keySet().stream()
+        return Address.ofKind(resources, Kinds.NODE).keySet().stream()
                 .map(Address::host)
                 .filter(host -> usesMesh || placement.mayRunOn(service, host))
                 .toList();

@@ -93,7 +93,7 @@ public final class ServiceBlock implements BlockType {
 
     /** Returns a view of the services among the resources. */
     static SortedMap<Address, Resource> services(SortedMap<Address, Resource> resources) {
-        return resources.subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE));
+        return Address.ofKind(resources, Kinds.SERVICE);
     }
 
     @Override

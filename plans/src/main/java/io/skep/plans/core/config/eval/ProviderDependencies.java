@@ -27,9 +27,8 @@ final class ProviderDependencies {
      * @param explicitDependencies gives the resources that a resource names in {@code depends_on} or in its lifecycle
      */
     static Topology complete(Topology declared, Function<Address, SortedSet<Address>> explicitDependencies) {
-        boolean hasProviders = !declared.resources()
-                .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
-                .isEmpty();
+        boolean hasProviders =
+                !Address.ofKind(declared.resources(), Kinds.PROVIDER).isEmpty();
         if (!hasProviders) {
             return declared;
         }
