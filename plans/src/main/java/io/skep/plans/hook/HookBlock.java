@@ -3,7 +3,6 @@ package io.skep.plans.hook;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -134,8 +133,6 @@ public final class HookBlock implements BlockType {
     }
 
     private static void report(EvaluatedBlock block, String attribute, String detail) {
-        block.diagnostics()
-                .add(Diagnostic.error(
-                        "Invalid hook", detail, block.sourceRanges().getOrDefault(attribute, block.range())));
+        block.error(attribute, "Invalid hook", detail);
     }
 }

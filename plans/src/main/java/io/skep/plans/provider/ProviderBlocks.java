@@ -220,13 +220,7 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
                             .error(
                                     "Invalid attribute",
                                     evaluated.address() + ": " + e.getMessage(),
-                                    evaluated
-                                            .sourceRanges()
-                                            .getOrDefault(
-                                                    name,
-                                                    evaluated
-                                                            .sourceRanges()
-                                                            .getOrDefault(name + "[0]", evaluated.range())));
+                                    evaluated.sourceRanges().getOrDefault(name, evaluated.rangeOf(name + "[0]")));
                 }
             });
             if (evaluated.diagnostics().hasErrors()) {

@@ -118,7 +118,7 @@ public final class EngineBlock implements BlockType {
         EngineSpecReader.validate(block.body())
                 .forEach(problem -> block.diagnostics()
                         .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));
-        SourceRange version = block.sourceRanges().getOrDefault(EngineSpec.VERSION, block.range());
+        SourceRange version = block.rangeOf(EngineSpec.VERSION);
         VersionNote.warnings(block.address(), block.body(), version).forEach(block.diagnostics()::add);
         return List.of();
     }

@@ -12,7 +12,6 @@ import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -100,7 +99,7 @@ public final class SettingBlock implements BlockType {
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
             if (!MAY_BE_SENSITIVE.contains(field) && FutureSecrets.usesSecret(value)) {
-                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
+                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, block.rangeOf(field)));
             }
         });
         // Reject "hosts" if it uses an output of skep's own resources, such as host.web.address,
@@ -133,14 +132,10 @@ public final class SettingBlock implements BlockType {
         HostSettings.findInvalidSelector(fields.hosts().orElse(List.of()))
                 .ifPresent(problem -> problems.put(SettingControls.HOSTS, problem));
         problems.forEach(
-                (field, problem) -> block.diagnostics().error("Invalid " + name(), problem, range(block, field)));
+                (field, problem) -> block.diagnostics().error("Invalid " + name(), problem, block.rangeOf(field)));
         found.warnings()
                 .forEach((field, problem) -> block.diagnostics()
-                        .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(range(block, field), problem)));
+                        .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(block.rangeOf(field), problem)));
         return List.of(block.toResource(spec));
-    }
-
-    private static SourceRange range(EvaluatedBlock block, String field) {
-        return block.sourceRanges().getOrDefault(field, block.range());
     }
 }

@@ -128,11 +128,10 @@ public final class TlsBlock implements BlockType {
 
         READER.read(block.body()).clientNames().known().stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
-                .forEach(name -> block.diagnostics()
-                        .error(
-                                "Invalid client name",
-                                "\"" + name + "\" is not a valid client name. Use only letters, digits, dots, _ and -.",
-                                block.sourceRanges().getOrDefault(CLIENTS, block.range())));
+                .forEach(name -> block.error(
+                        CLIENTS,
+                        "Invalid client name",
+                        "\"" + name + "\" is not a valid client name. Use only letters, digits, dots, _ and -."));
         validateCustomCa(block);
         return resources(block.body(), block.dependencies(), block.range().toString());
     }
@@ -208,29 +207,24 @@ public final class TlsBlock implements BlockType {
         String key = AuthoritySpec.CA + "." + AuthoritySpec.KEY;
         // Plain text means that the key is not marked as sensitive.
         if (ca.get(AuthoritySpec.KEY) instanceof Value.Text) {
-            block.diagnostics()
-                    .error(
-                            "Invalid certificate authority",
-                            "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or"
-                                    + " sensitive(file(\"ca-key.pem\")).",
-                            block.sourceRanges().getOrDefault(key, block.range()));
+            block.error(
+                    key,
+                    "Invalid certificate authority",
+                    "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or"
+                            + " sensitive(file(\"ca-key.pem\")).");
         }
         if (attributeRanges.containsKey("rotate.ca")) {
-            block.diagnostics()
-                    .error(
-                            "Invalid certificate authority",
-                            "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.",
-                            block.sourceRanges().getOrDefault("rotate.ca", block.range()));
+            block.error(
+                    "rotate.ca",
+                    "Invalid certificate authority",
+                    "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.");
         }
         AuthoritySpec.of(block.body())
                 .ca()
                 .flatMap(customCa -> customCa.certificate().known())
                 .flatMap(TlsBlock::findCertificateProblem)
-                .ifPresent(problem -> block.diagnostics()
-                        .error(
-                                "Invalid certificate authority",
-                                "\"ca.certificate\" " + problem,
-                                block.sourceRanges().getOrDefault("ca.certificate", block.range())));
+                .ifPresent(problem -> block.error(
+                        "ca.certificate", "Invalid certificate authority", "\"ca.certificate\" " + problem));
     }
 
     private static Optional<String> findCertificateProblem(String pem) {

@@ -13,7 +13,6 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -100,13 +99,12 @@ public final class WireGuardBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock block) {
         block.body().entries().forEach((field, value) -> {
             if (FutureSecrets.usesSecret(value)) {
-                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
+                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, block.rangeOf(field)));
             }
         });
         if (!block.diagnostics().hasErrors()) {
             problems(Fields.READER.read(block.body()))
-                    .forEach((field, problem) ->
-                            block.diagnostics().error("Invalid wireguard", problem, range(block, field)));
+                    .forEach((field, problem) -> block.error(field, "Invalid wireguard", problem));
         }
         return List.of(block.toResource(block.body()));
     }
@@ -161,9 +159,5 @@ public final class WireGuardBlock implements BlockType {
                     "Of each two hosts, one must be reachable from the other, but " + String.join(" and ", unreachable)
                             + " have no endpoint. If they share a network, give them their addresses there.");
         }
-    }
-
-    private static SourceRange range(EvaluatedBlock block, String field) {
-        return block.sourceRanges().getOrDefault(field, block.range());
     }
 }

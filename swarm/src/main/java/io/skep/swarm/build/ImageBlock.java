@@ -10,7 +10,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +109,6 @@ public final class ImageBlock implements BlockType {
     }
 
     private static void error(EvaluatedBlock block, String key, String summary, String detail) {
-        ClusterBlock.error(block, key, summary, block.address() + ": " + detail);
+        block.error(key, summary, block.address() + ": " + detail);
     }
 }

@@ -56,11 +56,7 @@ public final class SwarmBlock implements BlockType {
 
         new SwarmValidator(
                         block.body(),
-                        (path, message) -> block.diagnostics()
-                                .error(
-                                        "Invalid swarm block",
-                                        "In the swarm block: " + message,
-                                        block.sourceRanges().getOrDefault(path, block.range())))
+                        (path, message) -> block.error(path, "Invalid swarm block", "In the swarm block: " + message))
                 .validate();
         return List.of(
                 resource(block.body(), block.dependencies(), block.range().toString()));

@@ -148,8 +148,7 @@ public final class VolumeBlock implements BlockType {
         if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
 
             BackupSpec.problems(backup)
-                    .forEach((field, problem) ->
-                            ClusterBlock.error(block, Kinds.BACKUP + "." + field, "Invalid backup", problem));
+                    .forEach((field, problem) -> block.error(Kinds.BACKUP + "." + field, "Invalid backup", problem));
             SortedSet<Address> needed = new TreeSet<>(block.dependencies());
             needed.addAll(List.of(host, block.address()));
             resources.add(new Resource(
@@ -158,9 +157,7 @@ public final class VolumeBlock implements BlockType {
                             .with(Kinds.VOLUME, Values.text(volume.name()))
                             .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue()),
                     needed,
-                    block.sourceRanges()
-                            .getOrDefault(Kinds.BACKUP, block.range())
-                            .toString()));
+                    block.rangeOf(Kinds.BACKUP).toString()));
         }
         return resources;
     }
@@ -170,6 +167,6 @@ public final class VolumeBlock implements BlockType {
     }
 
     private static void invalid(EvaluatedBlock block, String field, String detail) {
-        ClusterBlock.error(block, field, "Invalid volume", detail);
+        block.error(field, "Invalid volume", detail);
     }
 }

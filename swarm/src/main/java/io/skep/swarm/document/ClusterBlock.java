@@ -57,9 +57,4 @@ public record ClusterBlock(
                 .dependingOn(Address.of(Kinds.SWARM, "cluster"))
                 .dependingOn(references.apply(block.body())));
     }
-
-    /** Reports an error at one of a block's attributes, or at the block if the attribute has no location. */
-    public static void error(EvaluatedBlock block, String attribute, String summary, String detail) {
-        block.diagnostics().error(summary, detail, block.sourceRanges().getOrDefault(attribute, block.range()));
-    }
 }

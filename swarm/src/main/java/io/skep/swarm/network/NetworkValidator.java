@@ -6,7 +6,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Optional;
@@ -222,6 +221,6 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     }
 
     private static void reportError(EvaluatedBlock block, String key, String detail) {
-        ClusterBlock.error(block, key, "Invalid network", block.address() + " " + detail);
+        block.error(key, "Invalid network", block.address() + " " + detail);
     }
 }

@@ -15,7 +15,6 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -88,8 +87,8 @@ record ContentSpec(
 
     /** Reports what is wrong with a block beyond its schema. */
     static void validate(ContentKind kind, EvaluatedBlock block) {
-        Consumer<String> error = detail ->
-                ClusterBlock.error(block, "value", "Invalid " + kind.keyword(), block.address() + " " + detail);
+        Consumer<String> error =
+                detail -> block.error("value", "Invalid " + kind.keyword(), block.address() + " " + detail);
         List<Value> unset = List.of(Value.NOTHING, Entries.NONE, Values.bool(false));
         long sources = Stream.of("value", "base64", "driver", UNKNOWN)
                 .filter(name -> !unset.contains(block.body().get(name)))

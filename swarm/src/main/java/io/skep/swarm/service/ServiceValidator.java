@@ -10,7 +10,6 @@ import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Constraint;
@@ -77,7 +76,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
                             .about(
                                     block.address(),
                                     block.address() + " runs one task on each node, so replicas has no effect.")
-                            .at(block.sourceRanges().getOrDefault("replicas", block.range()))
+                            .at(block.rangeOf("replicas"))
                             .withHint("Remove replicas or mode."));
         }
     }
@@ -179,6 +178,6 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
     }
 
     private void error(String attribute, String summary, String detail) {
-        ClusterBlock.error(block, attribute, summary, block.address() + ": " + detail);
+        block.error(attribute, summary, block.address() + ": " + detail);
     }
 }

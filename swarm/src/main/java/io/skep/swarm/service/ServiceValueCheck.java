@@ -7,7 +7,6 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.warning.SpellingWarnings;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.service.placement.Constraint;
 import java.math.BigDecimal;
 import java.util.List;
@@ -156,6 +155,6 @@ record ServiceValueCheck(EvaluatedBlock block) {
     }
 
     private void error(String attribute, String summary, String detail) {
-        ClusterBlock.error(block, attribute, summary, block.address() + ": " + detail);
+        block.error(attribute, summary, block.address() + ": " + detail);
     }
 }

@@ -139,7 +139,7 @@ record ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
                     "docker compose also reads " + Wording.list(unread, MAX_LISTED) + ", but the stack does not.",
                     "To deploy the same, write `compose = " + list(composePaths)
                             + "`, and check which ports that publishes. Otherwise " + otherwise + ".",
-                    locationOf("compose"));
+                    block.rangeOf("compose"));
         }
     }
 
@@ -155,7 +155,7 @@ record ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
                     "With the profiles that COMPOSE_PROFILES selects, docker compose starts "
                             + Wording.list(skipped, MAX_LISTED) + ", which the stack leaves out.",
                     "To deploy the same, write `profiles = " + list(all) + "` in the stack's block.",
-                    locationOf("profiles"));
+                    block.rangeOf("profiles"));
         }
     }
 
@@ -172,7 +172,7 @@ record ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
                     "docker compose reads another value than the stack at " + Wording.list(lines, MAX_LISTED) + ".",
                     "To keep a value, write it out in quotes. To follow docker compose, set `version = 2` in the adapt"
                             + " block, and review the plan.",
-                    locationOf("adapt"));
+                    block.rangeOf("adapt"));
         }
     }
 
@@ -213,10 +213,6 @@ record ProjectDifferences(EvaluatedBlock block, ComposeProject project) {
 
     private boolean isSet(String attribute) {
         return !(block.body().get(attribute) instanceof Value.Nothing);
-    }
-
-    private SourceRange locationOf(String attribute) {
-        return block.sourceRanges().getOrDefault(attribute, block.range());
     }
 
     private void warn(String detail, String hint, SourceRange location) {

@@ -346,7 +346,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
         return Diagnostic.error(
                         "Sensitive value not allowed",
                         subject + " depends on a sensitive variable that skep would have to show or interpret.",
-                        block.sourceRanges().getOrDefault("environment", block.range()))
+                        block.rangeOf("environment"))
                 .withHint("Use the variable only inside values, and write a command as a list."
                         + " If it is no secret, pass it with nonsensitive(...).");
     }

@@ -7,7 +7,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -179,9 +178,9 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
                         reader,
                         given,
                         spec.sensitiveNames(),
-                        locationOf(envFiles.isPresent() ? "env_files" : "compose"))
+                        block.rangeOf(envFiles.isPresent() ? "env_files" : "compose"))
                 .withProjectName(names().namespace());
-        Mapping merged = new ComposeFiles(reader).load(paths, variables, locationOf("compose"));
+        Mapping merged = new ComposeFiles(reader).load(paths, variables, block.rangeOf("compose"));
         Diagnostics misplaced = new Diagnostics();
         new UnknownPlaces(unknowns, misplaced).check(merged);
         if (misplaced.hasErrors()) {
@@ -219,7 +218,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
     private void reportInvalidPaths(StackSpec spec) {
         String ending = OpaqueValues.containsSecret(spec.compose()) ? ", and cannot be sensitive." : ".";
         String detail = "\"compose\" must be a file path or a list of file paths" + ending;
-        block.diagnostics().error("Incorrect value type", detail, locationOf("compose"));
+        block.error("compose", "Incorrect value type", detail);
     }
 
     /** Reports the attributes that planning must read, but that are sensitive or unknown. */
@@ -230,7 +229,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         if (OpaqueValues.containsUnknown(spec.name())) {
             String detail = "The name of " + block.address()
                     + " is known only after apply, but its resources are named after it.";
-            block.diagnostics().error("Value not known until apply", detail, locationOf("name"));
+            block.error("name", "Value not known until apply", detail);
         }
         if (spec.adapt() instanceof Entries adapt) {
             adapt.entries().forEach((name, value) -> SensitiveAttributes.reject(block, "adapt." + name, value));
@@ -245,7 +244,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
             String detail = "The adapt block of " + block.address() + " has version " + ValuePrinter.print(version)
                     + ", but this skep knows only versions 1 and 2.";
             block.diagnostics()
-                    .add(Diagnostic.error("Unknown adapt version", detail, locationOf("adapt.version"))
+                    .add(Diagnostic.error("Unknown adapt version", detail, block.rangeOf("adapt.version"))
                             .withHint(
                                     "Write `version = 2`. If a newer skep wrote the topology, upgrade skep instead."));
         }
@@ -255,7 +254,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         String detail = "The environment of " + block.address()
                 + " is unknown as a whole until apply, but skep needs the names of its variables to plan the stack.";
         block.diagnostics()
-                .add(Diagnostic.error("Value not known until apply", detail, locationOf("environment"))
+                .add(Diagnostic.error("Value not known until apply", detail, block.rangeOf("environment"))
                         .withHint("Write the map out, with such values inside it."));
     }
 
@@ -267,10 +266,6 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
                     "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.";
             block.diagnostics().error("Empty Compose file", detail, model.range());
         }
-    }
-
-    private SourceRange locationOf(String attribute) {
-        return block.sourceRanges().getOrDefault(attribute, block.range());
     }
 
     /** Returns the paths in an attribute, or none if any of its values is not a plain string. */

@@ -37,6 +37,16 @@ public record EvaluatedBlock(
         return new EvaluatedBlock(address, body, sourceRanges, dependencies, range, others, files);
     }
 
+    /** Returns the source range of the attribute or nested block at a path, or the header's if the user did not write it. */
+    public SourceRange rangeOf(String path) {
+        return sourceRanges.getOrDefault(path, range);
+    }
+
+    /** Reports an error at the {@linkplain #rangeOf range} of a path. */
+    public void error(String path, String summary, String detail) {
+        diagnostics.error(summary, detail, rangeOf(path));
+    }
+
     /** Returns the value at one of the paths of {@link #sourceRanges}. */
     public Value valueAt(String path) {
         Value value = body;

@@ -105,7 +105,7 @@ public final class NeededFields {
                 "Value not known until apply",
                 "skep needs \"" + path + "\" of " + block.address().block() + " when it plans, but it depends on "
                         + OpaqueValues.describeUnknown(value) + ".",
-                block.sourceRanges().getOrDefault(path, block.range()));
+                block.rangeOf(path));
     }
 
     /** Returns the paths of the attributes that the user wrote, such as {@code update.delay}, without those of blocks. */

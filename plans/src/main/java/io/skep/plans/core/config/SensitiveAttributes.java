@@ -103,7 +103,7 @@ public final class SensitiveAttributes {
         block.diagnostics()
                 .add(TopologyWarnings.SENSITIVE_VALUE_IN_CLEAR
                         .at(
-                                block.sourceRanges().getOrDefault(path, block.range()),
+                                block.rangeOf(path),
                                 "\"" + path
                                         + "\" is sensitive, but skep needs its value later, so the state and saved plans hold it.")
                         .withHint("Encrypt the state. If the value is no secret, wrap it in nonsensitive(...)."));
@@ -112,9 +112,7 @@ public final class SensitiveAttributes {
     /** Reports an error if a value is sensitive, for an attribute that cannot be hidden. */
     public static void reject(EvaluatedBlock block, String path, Value value) {
         if (FutureSecrets.usesSecret(value)) {
-            block.diagnostics()
-                    .add(AttributeConversion.sensitiveNotAllowed(
-                            path, block.sourceRanges().getOrDefault(path, block.range())));
+            block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(path, block.rangeOf(path)));
         }
     }
 

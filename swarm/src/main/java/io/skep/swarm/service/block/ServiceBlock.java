@@ -14,7 +14,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceSchema;
@@ -131,23 +130,17 @@ public final class ServiceBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock block) {
         for (String attribute : List.of(Kinds.HOST, ON_HOSTS)) {
             if (OpaqueValues.containsUnknown(block.body().get(attribute))) {
-                ClusterBlock.error(
-                        block,
-                        attribute,
-                        "Value not known until apply",
-                        "\"" + attribute + "\" must be known at plan time.");
+                block.error(
+                        attribute, "Value not known until apply", "\"" + attribute + "\" must be known at plan time.");
             }
         }
         Value hosts = block.body().get(ON_HOSTS);
         if (!(hosts instanceof Value.Nothing)) {
             if (!(block.body().get(Kinds.HOST) instanceof Value.Nothing)) {
-                ClusterBlock.error(block, ON_HOSTS, "Conflicting attributes", "Set either \"host\" or \"on_hosts\".");
+                block.error(ON_HOSTS, "Conflicting attributes", "Set either \"host\" or \"on_hosts\".");
             } else if (OpaqueValues.leaves(hosts).findAny().isEmpty()) {
-                ClusterBlock.error(
-                        block,
-                        ON_HOSTS,
-                        "Service has no host",
-                        "List a host, or remove \"on_hosts\" to allow every node.");
+                block.error(
+                        ON_HOSTS, "Service has no host", "List a host, or remove \"on_hosts\" to allow every node.");
             }
         }
         return service.resources(block);

@@ -53,8 +53,7 @@ public record AnonymousMounts(Map<String, String> entries) {
                     .keySet()
                     .forEach(key -> Values.textOf(given, key).ifPresent(volume -> entries.put(key, volume)));
         }
-        return new AnonymousMounts(entries)
-                .applyTo(model, block.sourceRanges().getOrDefault(FIELD, block.range()), block.diagnostics());
+        return new AnonymousMounts(entries).applyTo(model, block.rangeOf(FIELD), block.diagnostics());
     }
 
     /** Returns the model as if its files had these mounts, and reports the entries that do not fit. */

@@ -104,11 +104,10 @@ public final class Equivalents {
     /** Reports the decisions that a stack's {@code adapt} block lacks, and those that match nothing. */
     public void checkRecorded(EvaluatedBlock block, String stackName) {
         unrecorded().forEach(directory -> block.diagnostics().add(directory.error(block.address(), stackName)));
-        ports.checkEntries(block.sourceRanges().getOrDefault("adapt.proxied", block.range()), block.diagnostics());
+        ports.checkEntries(block.rangeOf("adapt.proxied"), block.diagnostics());
         ports.checkUnpublished(block.diagnostics());
-        hostPorts.checkEntries(
-                block.sourceRanges().getOrDefault("adapt.host_ports", block.range()), block.diagnostics());
-        mounts.checkEntries(block.sourceRanges().getOrDefault("adapt.directories", block.range()));
+        hostPorts.checkEntries(block.rangeOf("adapt.host_ports"), block.diagnostics());
+        mounts.checkEntries(block.rangeOf("adapt.directories"));
         mounts.checkEdits(block.address());
     }
 }

@@ -142,12 +142,7 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
         try {
             values.replaceAll((name, value) -> type.keepsReferences(name)
                     ? value
-                    : planned(
-                            type.schema(),
-                            name,
-                            value,
-                            block.sourceRanges().getOrDefault(name, block.range()),
-                            fallback));
+                    : planned(type.schema(), name, value, block.rangeOf(name), fallback));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             throw new Unresolved();
