@@ -9,6 +9,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -92,19 +93,17 @@ public record HostSpec(String driver, String name, Entries settings) {
         // In a state from release 0.2.0, the spec has only a digest of a sensitive address, and
         // skep cannot connect to a digest. The host's outputs have the address in clear, so take it
         // from there.
-        TreeMap<String, Value> settings =
-                new TreeMap<>(stored.settings().overlaidWith(access).entries());
-        settings.replaceAll((name, value) -> value instanceof Value.Masked && HostType.isStoredInClear(name)
-                ? target.outputs().entries().getOrDefault(name, value)
-                : value);
-        return new Entries(settings);
+        return Parts.mapEntries(
+                stored.settings().overlaidWith(access),
+                (name, value) -> value instanceof Value.Masked && HostType.isStoredInClear(name)
+                        ? target.outputs().entries().getOrDefault(name, value)
+                        : value);
     }
 
     /** Returns the settings without those that are sensitive or not known yet. */
     Entries knownSettings() {
-        TreeMap<String, Value> known = new TreeMap<>(settings.entries());
-        known.values().removeIf(value -> OpaqueValues.containsUnknown(value) || OpaqueValues.containsSecret(value));
-        return new Entries(known);
+        return Parts.withoutValues(
+                settings, value -> OpaqueValues.containsUnknown(value) || OpaqueValues.containsSecret(value));
     }
 
     /** Returns whether the host's first SSH host key came in user data that its containers may be able to read. */

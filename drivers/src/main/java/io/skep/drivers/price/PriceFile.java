@@ -20,6 +20,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -116,11 +116,9 @@ public final class PriceFile {
                     block.title() + " must set exactly one of \"hour\" and \"month\".",
                     block.header());
         }
-        TreeMap<String, Value> settings = new TreeMap<>(values.entries());
-        settings.keySet().removeAll(Set.of(HOUR, MONTH));
         return number(values, MONTH)
                 .or(() -> number(values, HOUR).map(HOURS_IN_A_MONTH::multiply))
-                .map(month -> new Price(driver, new Entries(settings), month));
+                .map(month -> new Price(driver, Parts.withoutKeys(values, Set.of(HOUR, MONTH)::contains), month));
     }
 
     /**

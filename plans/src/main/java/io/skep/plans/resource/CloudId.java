@@ -1,10 +1,9 @@
 package io.skep.plans.resource;
 
-import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The outputs by which a host is known to its cloud, spelled as that cloud's Terraform provider expects them. */
@@ -29,8 +28,6 @@ public enum CloudId {
 
     /** Returns a host's other outputs. */
     public static Entries without(Entries outputs) {
-        TreeMap<String, Value> others = new TreeMap<>(outputs.entries());
-        outputs().forEach(others::remove);
-        return new Entries(others);
+        return Parts.withoutKeys(outputs, outputs()::contains);
     }
 }

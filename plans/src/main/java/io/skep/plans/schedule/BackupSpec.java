@@ -10,6 +10,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -154,9 +155,7 @@ public record BackupSpec(
      * the remaining fields.
      */
     public static Entries withoutCredentials(Entries spec) {
-        SortedMap<String, Value> fields = new TreeMap<>(withoutPingUrls(spec).entries());
-        fields.keySet().removeAll(Set.of("repository", "password", "environment"));
-        return new Entries(fields);
+        return Parts.withoutKeys(withoutPingUrls(spec), Set.of("repository", "password", "environment")::contains);
     }
 
     private static Entries withoutPingUrls(Entries spec) {

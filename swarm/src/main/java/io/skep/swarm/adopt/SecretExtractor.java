@@ -3,6 +3,7 @@ package io.skep.swarm.adopt;
 import io.skep.plans.text.eval.function.EncodingFunctions;
 import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -123,20 +124,18 @@ public final class SecretExtractor {
     }
 
     private Value extractFromFields(String owner, Value block) {
-        if (!(block instanceof Entries(var entries))) {
+        if (!(block instanceof Entries entries)) {
             return OpaqueValues.mapElements(block, each -> extractFromFields(owner, each));
         }
-        TreeMap<String, Value> fields = new TreeMap<>(entries);
-        fields.replaceAll((field, value) ->
-                FIELDS.contains(field) ? extract(owner, field, value) : extractFromFields(owner, value));
-        return new Entries(fields);
+        return Parts.mapEntries(
+                entries,
+                (field, value) ->
+                        FIELDS.contains(field) ? extract(owner, field, value) : extractFromFields(owner, value));
     }
 
     private Value extract(String owner, String name, Value value) {
-        if (value instanceof Entries(var entries)) {
-            TreeMap<String, Value> parts = new TreeMap<>(entries);
-            parts.replaceAll((key, part) -> extract(owner, key, part));
-            return new Entries(parts);
+        if (value instanceof Entries entries) {
+            return Parts.mapEntries(entries, (key, part) -> extract(owner, key, part));
         } else if (value instanceof Items(var items)) {
             return extractFromList(owner, name, items);
         } else if (value instanceof Text(String text) && isSecret(name, text)) {

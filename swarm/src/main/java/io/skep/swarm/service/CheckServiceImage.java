@@ -6,7 +6,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
@@ -14,7 +14,6 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Fails before a service is removed if no node can run the image of its replacement. Changes nothing.
@@ -36,9 +35,8 @@ public record CheckServiceImage(Address address, Entries spec) implements Object
         if (!after.resolveImage().get().shouldResolveOnApply(image.get(), formerImage)) {
             return Optional.empty();
         }
-        TreeMap<String, Value> known = new TreeMap<>(replace.after().entries());
-        known.values().removeIf(OpaqueValues::containsUnknown);
-        return Optional.of(new CheckServiceImage(replace.address(), new Entries(known)));
+        return Optional.of(new CheckServiceImage(
+                replace.address(), Parts.withoutValues(replace.after(), OpaqueValues::containsUnknown)));
     }
 
     @Override

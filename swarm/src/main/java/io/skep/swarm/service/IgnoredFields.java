@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -60,9 +61,7 @@ final class IgnoredFields {
                 .map(path -> IgnoreChanges.keyOf(path.getLast()))
                 .toList();
         if (!variables.isEmpty() && fields.get(ENV) instanceof Entries env) {
-            TreeMap<String, Value> others = new TreeMap<>(env.entries());
-            others.keySet().removeAll(variables);
-            fields.put(ENV, new Entries(others));
+            fields.put(ENV, Parts.withoutKeys(env, variables::contains));
             fields.put(KEPT_ENV, Values.texts(variables));
         }
         return new Entries(fields);

@@ -6,6 +6,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -71,9 +72,8 @@ public record LoadContainer(
                     .map(ObjectNames.dockerName(service)::equals)
                     .orElse(true);
             if (isChosen && !mounts.isEmpty()) {
-                SortedMap<String, Value> fields = new TreeMap<>(spec.entries());
-                fields.keySet().retainAll(FIELDS);
-                candidates.put(service, new Entries(fields).with("mount", new Value.Items(mounts)));
+                Entries fields = Parts.withoutKeys(spec, name -> !FIELDS.contains(name));
+                candidates.put(service, fields.with("mount", new Value.Items(mounts)));
             }
         });
         return candidates;

@@ -7,9 +7,9 @@ import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -79,16 +79,7 @@ final class CopyAdapter {
             case Value.Later later
             when later.origins().stream().anyMatch(origin -> !kept.contains(Address.parse(origin.resource()))) ->
                 change.resolve(later);
-            case Entries entries -> {
-                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
-                result.replaceAll((_, inner) -> withoutReferencesOutside(inner, kept));
-                yield new Entries(result);
-            }
-            case Value.Items(List<Value> items) ->
-                new Value.Items(items.stream()
-                        .map(item -> withoutReferencesOutside(item, kept))
-                        .toList());
-            default -> value;
+            default -> OpaqueValues.mapElements(value, part -> withoutReferencesOutside(part, kept));
         };
     }
 }

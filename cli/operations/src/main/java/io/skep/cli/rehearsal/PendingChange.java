@@ -15,6 +15,7 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageType;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The change that an apply would make to the real cluster, as two sets of resources.
@@ -128,9 +128,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
 
     /** After a failed update, the state holds the spec that failed, and not the one that the swarm rolled back to. */
     private static Entries asObserved(Entries stored, Entries observed) {
-        SortedMap<String, Value> spec = new TreeMap<>(observed.entries());
-        spec.keySet().retainAll(stored.entries().keySet());
-        return new Entries(spec);
+        return Parts.withoutKeys(observed, key -> !stored.entries().containsKey(key));
     }
 
     /**
@@ -153,16 +151,12 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
                     .anyMatch(origin -> Address.parse(origin.resource()).kind().equals(ImageType.KIND));
             return !namesBuild && resolve(configured).equals(stored) ? configured : stored;
         } else if (stored instanceof Entries entries && configured instanceof Entries other) {
-            SortedMap<String, Value> result = new TreeMap<>(entries.entries());
-            result.replaceAll((key, value) -> withReferences(value, other.get(key)));
-            return new Entries(result);
+            return Parts.mapEntries(entries, (key, value) -> withReferences(value, other.get(key)));
         } else if (stored instanceof Value.Items(List<Value> items)
                 && configured instanceof Value.Items(List<Value> others)) {
-            return new Value.Items(IntStream.range(0, items.size())
-                    .mapToObj(index -> index < others.size()
-                            ? withReferences(items.get(index), others.get(index))
-                            : items.get(index))
-                    .toList());
+            return Parts.mapItems(
+                    items,
+                    (index, element) -> index < others.size() ? withReferences(element, others.get(index)) : element);
         }
         return stored;
     }

@@ -7,6 +7,7 @@ import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -16,9 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,19 +68,7 @@ final class PlaceholderSecrets {
             case Value.Masked _ -> placeholder(digest(value), shape);
             case Value.Later _
             when isSensitive(value) || OpaqueValues.containsSecret(change.resolve(value)) -> text(digest(value));
-            case Entries entries -> {
-                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
-                result.replaceAll((key, inner) ->
-                        replace(inner, shape instanceof Entries other ? other.get(key) : Value.NOTHING));
-                yield new Entries(result);
-            }
-            case Value.Items(List<Value> items) -> {
-                List<Value> others = shape instanceof Value.Items(List<Value> list) ? list : List.of();
-                yield new Value.Items(IntStream.range(0, items.size())
-                        .mapToObj(index ->
-                                replace(items.get(index), index < others.size() ? others.get(index) : Value.NOTHING))
-                        .toList());
-            }
+            case Entries _, Value.Items _ -> Parts.mapAlong(value, shape, this::replace);
             default -> value;
         };
     }
@@ -100,15 +86,9 @@ final class PlaceholderSecrets {
 
     private Value placeholder(String digest, Value shape) {
         return switch (Values.revealed(shape)) {
-            case Entries entries -> {
-                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
-                result.replaceAll((key, inner) -> placeholder(digest + "." + key, inner));
-                yield new Entries(result);
-            }
+            case Entries entries -> Parts.mapEntries(entries, (key, inner) -> placeholder(digest + "." + key, inner));
             case Value.Items(List<Value> items) ->
-                new Value.Items(IntStream.range(0, items.size())
-                        .mapToObj(index -> placeholder(digest + "." + index, items.get(index)))
-                        .toList());
+                Parts.mapItems(items, (index, element) -> placeholder(digest + "." + index, element));
             case Value.Unique _ -> new Value.Items(List.of(text(digest)));
             case Value.Numeric _ -> Values.number(number(digest));
             case Value.Bool _ -> Values.bool(false);

@@ -8,14 +8,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Replaces the references to providers' resources and data sources, and to hosts' cloud IDs, which the copy does not have. A value that the real plan knows
@@ -28,15 +27,11 @@ record ProviderStandIns(ValueResolver resolver) {
             return configured;
         }
         return switch (configured) {
-            case Entries(var entries) -> {
-                TreeMap<String, Value> result = new TreeMap<>(entries);
-                result.replaceAll((key, inner) -> replace(inner, ValueSchema.part(planned, key)));
-                yield new Entries(result);
-            }
+            case Entries entries ->
+                Parts.mapEntries(entries, (key, inner) -> replace(inner, ValueSchema.part(planned, key)));
             case Value.Items(var items) ->
-                new Value.Items(IntStream.range(0, items.size())
-                        .mapToObj(index -> replace(items.get(index), ValueSchema.part(planned, String.valueOf(index))))
-                        .toList());
+                Parts.mapItems(
+                        items, (index, element) -> replace(element, ValueSchema.part(planned, String.valueOf(index))));
             case Value.Secret(Value inner, Value.Source source) ->
                 new Value.Secret(Values.revealed(replace(inner, Values.revealed(planned))), source);
             case Value.Later later when OpaqueValues.containsUnknown(planned) -> madeUp(later);

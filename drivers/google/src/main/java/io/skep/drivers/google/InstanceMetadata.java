@@ -10,10 +10,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.skep.drivers.HostTag;
 import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -102,11 +104,8 @@ record InstanceMetadata(Map<String, String> entries) {
      * the jump host, whose key file differs from user to user.
      */
     static String encode(Entries settings) {
-        TreeMap<String, Value> storable = new TreeMap<>(settings.entries());
-        storable.remove("metadata");
-        storable.remove("user_data");
-        storable.remove("jump");
-        return toJson(new Entries(storable)).toString();
+        return toJson(Parts.withoutKeys(settings, Set.of("metadata", "user_data", "jump")::contains))
+                .toString();
     }
 
     /** Returns the settings that the instance was last updated with. */

@@ -28,14 +28,13 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -275,9 +274,7 @@ public final class RecoverOperation {
 
     /** Returns the spec without the attributes that stay unknown until other resources are refreshed. */
     private static Entries withoutUnknown(Entries spec) {
-        TreeMap<String, Value> known = new TreeMap<>(spec.entries());
-        known.values().removeIf(OpaqueValues::containsUnknown);
-        return new Entries(known);
+        return Parts.withoutValues(spec, OpaqueValues::containsUnknown);
     }
 
     /**

@@ -10,18 +10,17 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.warning.TopologyWarnings;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -73,11 +72,11 @@ public final class SensitiveAttributes {
         List<Resource> resources = produce(body, diagnostics);
         if (!resources.isEmpty() && !diagnostics.hasErrors()) {
             resources.forEach(resource -> collect(resource.spec()));
-            TreeMap<String, Value> attributes = new TreeMap<>(body.entries());
-            attributes.replaceAll((name, value) -> type.consumesSensitive(name) ? value : revealDropped(name, value));
-            if (!attributes.equals(body.entries())) {
+            Entries attributes = Parts.mapEntries(
+                    body, (name, value) -> type.consumesSensitive(name) ? value : revealDropped(name, value));
+            if (!attributes.equals(body)) {
                 diagnostics = new Diagnostics();
-                resources = produce(new Entries(attributes), diagnostics);
+                resources = produce(attributes, diagnostics);
             }
         }
         diagnostics.forEach(block.diagnostics()::add);
@@ -121,8 +120,7 @@ public final class SensitiveAttributes {
      * clear.
      */
     private Entries revealStored(String prefix, Schema schema, Entries body) {
-        TreeMap<String, Value> values = new TreeMap<>(body.entries());
-        values.replaceAll((name, value) -> {
+        return Parts.mapEntries(body, (name, value) -> {
             String path = prefix + name;
             Optional<Nested> nested = schema.block(name);
             if (nested.isPresent()) {
@@ -137,7 +135,6 @@ public final class SensitiveAttributes {
                     ? reveal(path, value, !isReference && !(given instanceof Type.OneOf))
                     : value;
         });
-        return new Entries(values);
     }
 
     private Value revealNested(String path, Nested nested, Value value) {
@@ -146,14 +143,14 @@ public final class SensitiveAttributes {
         } else if (nested.labelled().isEmpty()) {
             return revealStored(path + ".", nested.schema(), body);
         }
-        TreeMap<String, Value> labelled = new TreeMap<>(body.entries());
-        labelled.replaceAll((label, inner) -> inner instanceof Entries entries
-                ? revealStored(
-                        path + "." + label + ".",
-                        nested.labelled().schema(label).orElse(Schema.EMPTY),
-                        entries)
-                : inner);
-        return new Entries(labelled);
+        return Parts.mapEntries(
+                body,
+                (label, inner) -> inner instanceof Entries entries
+                        ? revealStored(
+                                path + "." + label + ".",
+                                nested.labelled().schema(label).orElse(Schema.EMPTY),
+                                entries)
+                        : inner);
     }
 
     /**
@@ -164,14 +161,10 @@ public final class SensitiveAttributes {
             return arrived.contains(value) && !type.outputs().contains(path)
                     ? value
                     : reveal(path, value, /* hides= */ true);
-        } else if (value instanceof Entries(var entries)) {
-            TreeMap<String, Value> values = new TreeMap<>(entries);
-            values.replaceAll((name, inner) -> revealDropped(path + "." + name, inner));
-            return new Entries(values);
+        } else if (value instanceof Entries entries) {
+            return Parts.mapEntries(entries, (name, inner) -> revealDropped(path + "." + name, inner));
         } else if (value instanceof Items(var items)) {
-            List<Value> values = new ArrayList<>();
-            items.forEach(item -> values.add(revealDropped(path + "[" + values.size() + "]", item)));
-            return new Items(values);
+            return Parts.mapItems(items, (index, item) -> revealDropped(path + "[" + index + "]", item));
         }
         return value;
     }
@@ -196,12 +189,10 @@ public final class SensitiveAttributes {
         if (given instanceof Secret secret) {
             return secret.inner().equals(produced) ? secret : produced;
         }
-        if (!(produced instanceof Entries(var entries) && given instanceof Entries attributes)) {
+        if (!(produced instanceof Entries entries && given instanceof Entries attributes)) {
             return produced;
         }
-        TreeMap<String, Value> restored = new TreeMap<>(entries);
-        restored.replaceAll((name, value) -> restore(value, attributes.get(name)));
-        return new Entries(restored);
+        return Parts.mapEntries(entries, (name, value) -> restore(value, attributes.get(name)));
     }
 
     /**

@@ -14,6 +14,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -122,9 +123,7 @@ public final class IgnoreChanges {
             return kept;
         }
         if (kept instanceof Entries entries && desired instanceof Entries present) {
-            TreeMap<String, Value> parts = new TreeMap<>(entries.entries());
-            parts.replaceAll((key, part) -> renewed(part, present.get(key)));
-            return Entries.NONE.updatedWith(new Entries(parts));
+            return Entries.NONE.updatedWith(Parts.mapEntries(entries, (key, part) -> renewed(part, present.get(key))));
         }
         return desired;
     }

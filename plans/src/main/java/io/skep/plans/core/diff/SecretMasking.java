@@ -2,11 +2,11 @@ package io.skep.plans.core.diff;
 
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * Marks observed values as secret wherever the desired or stored value is secret. A host returns such values in
@@ -25,9 +25,7 @@ public final class SecretMasking {
         if (!FutureSecrets.isOrWillBeSecret(desired) && !OpaqueValues.containsSecret(stored)) {
             return observed;
         }
-        TreeMap<String, Value> masked = new TreeMap<>();
-        observed.entries().forEach((key, value) -> masked.put(key, mask(value, desired.get(key), stored.get(key))));
-        return new Entries(masked);
+        return Parts.mapEntries(observed, (key, value) -> mask(value, desired.get(key), stored.get(key)));
     }
 
     /**
@@ -53,10 +51,8 @@ public final class SecretMasking {
 
     /** Marks the parts of a stored value that are in clear where the desired value, which may be only a digest, is secret. */
     public static Value markExposed(Value stored, Value desired) {
-        if (stored instanceof Entries(var entries) && desired instanceof Entries others) {
-            TreeMap<String, Value> marked = new TreeMap<>(entries);
-            marked.replaceAll((key, value) -> markExposed(value, others.get(key)));
-            return new Entries(marked);
+        if (stored instanceof Entries entries && desired instanceof Entries others) {
+            return Parts.mapEntries(entries, (key, value) -> markExposed(value, others.get(key)));
         }
         return OpaqueValues.containsSecret(desired)
                         && !OpaqueValues.texts(desired)

@@ -29,6 +29,7 @@ import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -43,7 +44,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -378,17 +378,8 @@ public final class Refresher {
          * @param spec the whole desired spec, all of whose secrets are tried
          */
         private Value recall(Value stored, Value samePlace, Entries spec) {
-            if (stored instanceof Entries(var entries)) {
-                TreeMap<String, Value> recalled = new TreeMap<>(entries);
-                recalled.replaceAll((key, element) ->
-                        recall(element, samePlace instanceof Entries others ? others.get(key) : Value.NOTHING, spec));
-                return new Entries(recalled);
-            } else if (stored instanceof Value.Items(var items)) {
-                List<Value> others = samePlace instanceof Value.Items(var found) ? found : List.of();
-                return new Value.Items(IntStream.range(0, items.size())
-                        .mapToObj(index -> recall(
-                                items.get(index), index < others.size() ? others.get(index) : Value.NOTHING, spec))
-                        .toList());
+            if (stored instanceof Entries || stored instanceof Value.Items) {
+                return Parts.mapAlong(stored, samePlace, (part, other) -> recall(part, other, spec));
             }
             if (!(stored instanceof Value.Masked masked)) {
                 return stored;

@@ -8,6 +8,7 @@ import io.skep.plans.provider.protocol.ValueSchema.Trait;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -74,9 +75,7 @@ public record ObjectView(ValueSchema schema, List<Entries> specs, Entries earlie
     public Entries forExpressions(Value planned) {
         Entries view = of(withUnknownSets(schema, planned));
         boolean derived = specs.stream().anyMatch(spec -> givesSecret(schema, spec));
-        TreeMap<String, Value> marked = new TreeMap<>(view.entries());
-        marked.replaceAll((name, value) -> isHidden(name, derived) ? FutureSecrets.mark(value) : value);
-        return new Entries(marked);
+        return Parts.mapEntries(view, (name, value) -> isHidden(name, derived) ? FutureSecrets.mark(value) : value);
     }
 
     private boolean isHidden(String name, boolean derived) {
@@ -257,12 +256,10 @@ public record ObjectView(ValueSchema schema, List<Entries> specs, Entries earlie
     /** Leaves out the attributes that are null or an empty collection, at any depth. */
     public static Value withoutEmpty(Value value) {
         Value mapped = OpaqueValues.mapElements(value, ObjectView::withoutEmpty);
-        if (!(mapped instanceof Entries(var entries))) {
+        if (!(mapped instanceof Entries entries)) {
             return mapped;
         }
-        TreeMap<String, Value> kept = new TreeMap<>(entries);
-        kept.values().removeIf(part -> !(part instanceof Text) && isEmpty(part));
-        return new Entries(kept);
+        return Parts.withoutValues(entries, part -> !(part instanceof Text) && isEmpty(part));
     }
 
     private static boolean isEmpty(Value value) {

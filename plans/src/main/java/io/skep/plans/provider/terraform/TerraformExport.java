@@ -13,6 +13,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Traversal;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Writes the providers' objects of skep's state as a state of Terraform. It holds their secrets in clear. */
 public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
@@ -183,8 +183,8 @@ public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
                 ? Values.texts(List.of("set", "string"))
                 : new Items(List.of(
                         Values.text("tuple"),
-                        new Items(IntStream.range(0, items.get().size())
-                                .mapToObj(index -> typeOf(items.get().get(index), ValueSchema.part(inner, "" + index)))
-                                .toList())));
+                        Parts.mapItems(
+                                items.get(),
+                                (index, element) -> typeOf(element, ValueSchema.part(inner, "" + index)))));
     }
 }

@@ -9,14 +9,12 @@ import io.skep.plans.text.value.Value.Secret;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
@@ -118,14 +116,10 @@ public final class OpaqueValues {
                 new Value.Source(
                         "value[key]", Entries.NONE.with("value", parent).with("key", key)),
                 parent.origins());
-        if (partial instanceof Entries(var entries)) {
-            TreeMap<String, Value> parts = new TreeMap<>(entries);
-            parts.replaceAll((key, inner) -> withPartsOf(part.apply(new Value.Text(key)), inner));
-            return new Entries(parts);
+        if (partial instanceof Entries entries) {
+            return Parts.mapEntries(entries, (key, inner) -> withPartsOf(part.apply(new Value.Text(key)), inner));
         } else if (partial instanceof Items(var items)) {
-            return new Items(IntStream.range(0, items.size())
-                    .mapToObj(index -> withPartsOf(part.apply(Value.Numeric.of(index)), items.get(index)))
-                    .toList());
+            return Parts.mapItems(items, (index, element) -> withPartsOf(part.apply(Value.Numeric.of(index)), element));
         }
         Later computed = partial instanceof Later unknown ? parent.with(unknown.outline()) : parent;
         return FutureSecrets.isMarkedUnknown(partial) ? FutureSecrets.mark(computed) : computed;
@@ -142,10 +136,8 @@ public final class OpaqueValues {
 
     /** Returns a copy of a list or map with a function applied to each element. Returns any other value unchanged. */
     public static Value mapElements(Value value, UnaryOperator<Value> mapper) {
-        if (value instanceof Entries(var entries)) {
-            TreeMap<String, Value> mapped = new TreeMap<>(entries);
-            mapped.replaceAll((_, element) -> mapper.apply(element));
-            return new Entries(mapped);
+        if (value instanceof Entries entries) {
+            return Parts.mapEntries(entries, (_, element) -> mapper.apply(element));
         }
         return value instanceof Items(var items)
                 ? new Items(items.stream().map(mapper).toList())

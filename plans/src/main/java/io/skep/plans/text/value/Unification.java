@@ -99,19 +99,19 @@ public final class Unification {
                     ? value
                     : OpaqueValues.UNKNOWN.with(new Outline(Value.NOTHING, outline.notNull(), outline.planned()));
         } else if (value instanceof Items(var items)) {
-            return new Items(IntStream.range(0, items.size())
-                    .mapToObj(index -> converted(
-                            items.get(index), item(least, index), item(most, index), item(fromNumber, index), open))
-                    .toList());
-        } else if (value instanceof Entries(var entries)) {
-            TreeMap<String, Value> parts = new TreeMap<>(entries);
-            parts.replaceAll((key, part) -> converted(
-                    part,
-                    ((Entries) least).get(key),
-                    ((Entries) most).get(key),
-                    ((Entries) fromNumber).get(key),
-                    open));
-            return new Entries(parts);
+            return Parts.mapItems(
+                    items,
+                    (index, element) ->
+                            converted(element, item(least, index), item(most, index), item(fromNumber, index), open));
+        } else if (value instanceof Entries entries) {
+            return Parts.mapEntries(
+                    entries,
+                    (key, part) -> converted(
+                            part,
+                            ((Entries) least).get(key),
+                            ((Entries) most).get(key),
+                            ((Entries) fromNumber).get(key),
+                            open));
         }
         return least.equals(most) || least instanceof Text ? least : OpaqueValues.UNKNOWN;
     }

@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.ContainerCheck;
@@ -42,7 +43,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -413,9 +413,7 @@ record EngineCheck(
     }
 
     private Entries withoutUnknown(Entries entries) {
-        TreeMap<String, Value> kept = new TreeMap<>(entries.entries());
-        kept.values().removeIf(this::isUnknown);
-        return new Entries(kept);
+        return Parts.withoutValues(entries, this::isUnknown);
     }
 
     /**

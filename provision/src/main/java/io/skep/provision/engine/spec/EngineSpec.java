@@ -9,6 +9,7 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
@@ -371,9 +372,7 @@ public record EngineSpec(
     }
 
     private static Entries without(Entries all, Entries kept) {
-        TreeMap<String, Value> remaining = new TreeMap<>(all.entries());
-        remaining.keySet().removeAll(kept.entries().keySet());
-        return new Entries(remaining);
+        return Parts.withoutKeys(all, kept.entries()::containsKey);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -17,8 +18,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -58,9 +57,8 @@ public final class SettingObservation {
         this.queried = queried;
         this.facts = facts;
         this.intent = intent;
-        SortedMap<String, Value> known = new TreeMap<>(target.spec().entries());
-        known.values().removeIf(value -> !OpaqueValues.origins(List.of(value)).isEmpty());
-        this.values = new Entries(known);
+        this.values = Parts.withoutValues(
+                target.spec(), value -> !OpaqueValues.origins(List.of(value)).isEmpty());
     }
 
     /** Returns whether a value holds a secret, or is unknown and will be computed from one. */

@@ -17,6 +17,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
@@ -157,10 +158,9 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
     private Value planned(Schema schema, String name, Value value, SourceRange range, Fallback fallback) {
         Optional<Nested> nested =
                 schema.block(name).filter(block -> block.labelled().isEmpty());
-        if (nested.isPresent() && value instanceof Entries(var entries)) {
-            TreeMap<String, Value> fields = new TreeMap<>(entries);
-            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range, fallback));
-            return Entries.NONE.updatedWith(new Entries(fields));
+        if (nested.isPresent() && value instanceof Entries entries) {
+            return Entries.NONE.updatedWith(Parts.mapEntries(
+                    entries, (field, inner) -> planned(nested.get().schema(), field, inner, range, fallback)));
         } else if (nested.isPresent()) {
             return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range, fallback));
         }

@@ -1,0 +1,55 @@
+package io.skep.plans.text.value;
+
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Copies a map or a list with some of its parts replaced or left out. No method descends into the parts. */
+public final class Parts {
+    private Parts() {}
+
+    /** Replaces each value of a map by a function of its key and itself. */
+    public static Entries mapEntries(Entries map, BiFunction<String, Value, Value> mapper) {
+        TreeMap<String, Value> mapped = new TreeMap<>(map.entries());
+        mapped.replaceAll(mapper);
+        return new Entries(mapped);
+    }
+
+    /** Replaces each element of a list by a function of its index and itself. */
+    public static Items mapItems(List<Value> items, BiFunction<Integer, Value, Value> mapper) {
+        return new Items(IntStream.range(0, items.size())
+                .mapToObj(index -> mapper.apply(index, items.get(index)))
+                .toList());
+    }
+
+    /** Replaces each part of a map or list by a function of itself and the part of {@code other} at the same key or index, which is {@link Value#NOTHING} if there is none. Returns any other value unchanged. */
+    public static Value mapAlong(Value value, Value other, BinaryOperator<Value> mapper) {
+        if (value instanceof Entries map) {
+            Entries others = other instanceof Entries found ? found : Entries.NONE;
+            return mapEntries(map, (key, part) -> mapper.apply(part, others.get(key)));
+        } else if (value instanceof Items(var items)) {
+            List<Value> others = other instanceof Items(var found) ? found : List.of();
+            return mapItems(
+                    items,
+                    (index, part) -> mapper.apply(part, index < others.size() ? others.get(index) : Value.NOTHING));
+        }
+        return value;
+    }
+
+    /** Leaves out the entries whose keys match. */
+    public static Entries withoutKeys(Entries map, Predicate<String> isLeftOut) {
+        TreeMap<String, Value> kept = new TreeMap<>(map.entries());
+        kept.keySet().removeIf(isLeftOut);
+        return new Entries(kept);
+    }
+
+    /** Leaves out the entries whose values match. */
+    public static Entries withoutValues(Entries map, Predicate<Value> isLeftOut) {
+        return withoutKeys(map, key -> isLeftOut.test(map.get(key)));
+    }
+}
