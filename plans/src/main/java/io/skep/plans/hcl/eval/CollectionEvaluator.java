@@ -6,6 +6,7 @@ import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -121,8 +122,9 @@ final class CollectionEvaluator {
                 builder.keysAndValues());
     }
 
-    Value evaluateSplat(Expression node, Expression sourceExpression, Expression itemExpression, Scope scope) {
-        Value source = strict.iterable(evaluator.evaluateOrThrow(sourceExpression, scope));
+    Value evaluateSplat(Splat node, Scope scope) {
+        Expression itemExpression = node.itemExpression();
+        Value source = strict.iterable(evaluator.evaluateOrThrow(node.source(), scope));
         if (OpaqueValues.isUnknown(source) && !isSingle(Outline.of(source))) {
             return strict.defer(node, scope, List.of(source), splatOutline(Outline.of(source), itemExpression, scope));
         }
@@ -133,7 +135,7 @@ final class CollectionEvaluator {
         boolean isSingleValue = !(unwrapped instanceof Items || unwrapped instanceof Unique);
         List<Iteration> iterations = isSingleValue
                 ? List.of(new Iteration(Value.NOTHING, source))
-                : Iteration.over(evaluator, source, sourceExpression, scope);
+                : Iteration.over(evaluator, source, node.source(), scope);
         List<Value> items = new ArrayList<>();
         for (Iteration iteration : iterations) {
             items.add(evaluator.evaluateOrThrow(

@@ -1,18 +1,17 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.Binary;
 import io.skep.plans.hcl.syntax.Expression.Conditional;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
@@ -55,8 +54,8 @@ public final class ExpressionPrinter {
             case SplatItem _ -> splatItemText;
             case GetAttribute get -> format(get.source()) + "." + get.name();
             case GetIndex get -> format(get.source()) + "[" + format(get.key()) + "]";
-            case AttributeSplat splat -> formatSplat(format(splat.source()) + ".*", splat.itemExpression());
-            case FullSplat splat -> formatSplat(format(splat.source()) + "[*]", splat.itemExpression());
+            case Splat splat ->
+                formatSplat(format(splat.source()) + (splat.attributesOnly() ? ".*" : "[*]"), splat.itemExpression());
             case FunctionCall call ->
                 call.name() + "(" + formatList(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
             case Unary unary -> unary.operator().symbol() + format(unary.operand());

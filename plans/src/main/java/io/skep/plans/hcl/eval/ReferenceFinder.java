@@ -1,13 +1,12 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.Variable;
@@ -124,11 +123,7 @@ public final class ReferenceFinder {
         switch (expression) {
             case Variable _, SplatItem _, GetAttribute _, GetIndex _ ->
                 walkTraversal(expression, boundNames, inSensitive);
-            case AttributeSplat splat -> {
-                walk(splat.source(), boundNames, inSensitive);
-                walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
-            }
-            case FullSplat splat -> {
+            case Splat splat -> {
                 walk(splat.source(), boundNames, inSensitive);
                 walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }

@@ -5,12 +5,11 @@ import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.parser.ParseContext.ParseAbort;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
@@ -186,7 +185,11 @@ final class TermParser {
             }
             itemExpression = parseAttribute(itemExpression, next);
         }
-        return new AttributeSplat(source, itemExpression, source.range().to(itemExpression.range()));
+        return new Splat(
+                source,
+                itemExpression,
+                /* attributesOnly= */ true,
+                source.range().to(itemExpression.range()));
     }
 
     private Expression parseAttribute(Expression source, Token dot) {
@@ -251,7 +254,11 @@ final class TermParser {
         context.enter();
         try {
             Expression itemExpression = parseSteps(new SplatItem(operatorRange));
-            return new FullSplat(source, itemExpression, source.range().to(itemExpression.range()));
+            return new Splat(
+                    source,
+                    itemExpression,
+                    /* attributesOnly= */ false,
+                    source.range().to(itemExpression.range()));
         } finally {
             context.leave();
         }

@@ -17,8 +17,7 @@ public sealed interface Expression
                 Expression.Variable,
                 Expression.GetAttribute,
                 Expression.GetIndex,
-                Expression.AttributeSplat,
-                Expression.FullSplat,
+                Expression.Splat,
                 Expression.SplatItem,
                 Expression.FunctionCall,
                 Expression.Unary,
@@ -45,8 +44,7 @@ public sealed interface Expression
             case TemplateWrap wrap -> List.of(wrap.inner());
             case GetAttribute get -> List.of(get.source());
             case GetIndex get -> List.of(get.source(), get.key());
-            case AttributeSplat splat -> List.of(splat.source(), splat.itemExpression());
-            case FullSplat splat -> List.of(splat.source(), splat.itemExpression());
+            case Splat splat -> List.of(splat.source(), splat.itemExpression());
             case FunctionCall call -> call.arguments();
             case Unary unary -> List.of(unary.operand());
             case Binary binary -> List.of(binary.left(), binary.right());
@@ -97,19 +95,13 @@ public sealed interface Expression
     record GetIndex(Expression source, Expression key, boolean legacy, SourceRange range) implements Expression {}
 
     /**
-     * An attribute-only splat, {@code source.*.a.b}. Bracket indexes that follow apply to the whole result.
+     * A splat. The full form, {@code source[*].a[0]}, applies all traversal steps after the operator to each element.
      *
      * @param itemExpression the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
+     * @param attributesOnly whether it is written {@code source.*.a.b}, after which bracket indexes apply to the whole result
      */
-    record AttributeSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
-
-    /**
-     * A full splat, {@code source[*].a[0]}.
-     *
-     * @param itemExpression the expression that is evaluated for every element. It includes all traversal steps after the splat
-     *     operator, and a {@link SplatItem} inside it stands for the element.
-     */
-    record FullSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
+    record Splat(Expression source, Expression itemExpression, boolean attributesOnly, SourceRange range)
+            implements Expression {}
 
     /**
      * A placeholder for the current element in the {@code itemExpression} of the nearest enclosing splat. Its range is that

@@ -1,16 +1,15 @@
 package io.skep.plans.hcl.syntax;
 
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.Binary;
 import io.skep.plans.hcl.syntax.Expression.Conditional;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
@@ -38,8 +37,9 @@ public final class SyntaxPrinter {
             case GetAttribute get -> print(get.source()) + "." + get.name();
             case GetIndex get ->
                 print(get.source()) + (get.legacy() ? "<" : "[") + print(get.key()) + (get.legacy() ? ">" : "]");
-            case AttributeSplat splat -> print(splat.source()) + "{.* " + print(splat.itemExpression()) + "}";
-            case FullSplat splat -> print(splat.source()) + "{[*] " + print(splat.itemExpression()) + "}";
+            case Splat splat ->
+                print(splat.source()) + (splat.attributesOnly() ? "{.* " : "{[*] ") + print(splat.itemExpression())
+                        + "}";
             case SplatItem _ -> "@";
             case FunctionCall call ->
                 call.name() + "(" + list(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
