@@ -69,14 +69,16 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForTuple(ForTuple loop, Scope scope) {
-        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
+        Value collection =
+                strict.iterable(evaluator.evaluateOrThrow(loop.header().collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
         boolean isSensitive = collection instanceof Secret;
         List<Value> items = new ArrayList<>();
-        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+        for (Iteration iteration :
+                Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.header());
             Value include = evaluateCondition(loop.condition(), loopScope);
             if (OpaqueValues.containsUnknown(include)) {
                 return strict.defer(loop, scope, List.of(collection, include));
@@ -90,15 +92,17 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForObject(ForObject loop, Scope scope) {
-        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
+        Value collection =
+                strict.iterable(evaluator.evaluateOrThrow(loop.header().collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
         boolean isSensitive = collection instanceof Secret;
         ObjectBuilder builder = new ObjectBuilder(DuplicateKeys.REJECT_UNLESS_GROUPED);
         TreeMap<String, List<Value>> groups = new TreeMap<>();
-        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+        for (Iteration iteration :
+                Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.header());
             Value include = evaluateCondition(loop.condition(), loopScope);
             if (OpaqueValues.containsUnknown(include)) {
                 return strict.defer(loop, scope, List.of(collection, include));
@@ -139,7 +143,7 @@ final class CollectionEvaluator {
         List<Value> items = new ArrayList<>();
         for (Iteration iteration : iterations) {
             items.add(evaluator.evaluateOrThrow(
-                    itemExpression, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
+                    itemExpression, scope.withValues(Map.of(ExpressionPrinter.SPLAT_ITEM, iteration.value()))));
         }
         return wrapResult(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
     }

@@ -19,6 +19,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Unary;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
@@ -68,10 +69,10 @@ public final class ExpressionPrinter {
             case ObjectConstructor object ->
                 object.entries().stream().map(this::formatEntry).collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection())
-                        + format(loop.value()) + formatCondition(loop.condition()) + "]";
+                "[" + formatHeader(loop.header()) + " : " + format(loop.value()) + formatCondition(loop.condition())
+                        + "]";
             case ForObject loop ->
-                "{" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.key())
+                "{" + formatHeader(loop.header()) + " : " + format(loop.key())
                         + " => " + format(loop.value()) + (loop.grouping() ? "..." : "")
                         + formatCondition(loop.condition()) + "}";
             case Parentheses parentheses -> "(" + format(parentheses.inner()) + ")";
@@ -99,8 +100,9 @@ public final class ExpressionPrinter {
         return format(entry.key()) + " = " + format(entry.value());
     }
 
-    private String formatLoopHeader(@Nullable String key, String value, Expression collection) {
-        return "for " + (key == null ? "" : key + ", ") + value + " in " + format(collection) + " : ";
+    private String formatHeader(LoopHeader header) {
+        String key = header.keyVariable() == null ? "" : header.keyVariable() + ", ";
+        return "for " + key + header.valueVariable() + " in " + format(header.collection());
     }
 
     private String formatCondition(@Nullable Expression condition) {
@@ -139,8 +141,7 @@ public final class ExpressionPrinter {
                         formatParts(conditional.whenFalse()),
                         "%{endif}");
             case TemplatePart.ForDirective loop ->
-                "%{for " + (loop.keyVariable() == null ? "" : loop.keyVariable() + ", ") + loop.valueVariable() + " in "
-                        + format(loop.collection()) + "}" + concatenate(formatParts(loop.body()), "%{endfor}");
+                "%{" + formatHeader(loop.header()) + "}" + concatenate(formatParts(loop.body()), "%{endfor}");
         };
     }
 }

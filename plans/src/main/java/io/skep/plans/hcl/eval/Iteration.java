@@ -1,6 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
@@ -17,7 +18,6 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** One iteration of a loop: the current key and value. */
 record Iteration(Value key, Value value) {
@@ -39,12 +39,12 @@ record Iteration(Value key, Value value) {
     }
 
     /** Returns the scope of the loop body. */
-    Scope bodyScope(Scope outer, @Nullable String keyName, String valueName) {
+    Scope bodyScope(Scope outer, LoopHeader header) {
         TreeMap<String, Value> bindings = new TreeMap<>();
-        if (keyName != null) {
-            bindings.put(keyName, key);
+        if (header.keyVariable() != null) {
+            bindings.put(header.keyVariable(), key);
         }
-        bindings.put(valueName, value);
+        bindings.put(header.valueVariable(), value);
         return outer.withValues(bindings);
     }
 

@@ -11,6 +11,7 @@ import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.eval.function.Functions;
 import java.util.ArrayList;
@@ -127,20 +128,22 @@ public final class ReferenceFinder {
                 walk(splat.source(), boundNames, inSensitive);
                 walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
-            case ForTuple loop -> {
-                walk(loop.collection(), boundNames, inSensitive);
-                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
-                walkAll(inner, inSensitive, loop.value(), loop.condition());
-            }
+            case ForTuple loop ->
+                walkAll(enterLoop(loop.header(), boundNames, inSensitive), inSensitive, loop.value(), loop.condition());
             case ForObject loop -> {
-                walk(loop.collection(), boundNames, inSensitive);
-                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
+                Set<String> inner = enterLoop(loop.header(), boundNames, inSensitive);
                 walkAll(inner, inSensitive, loop.key(), loop.value(), loop.condition());
             }
             case Template template -> walkParts(template.parts(), boundNames, inSensitive);
             case FunctionCall call -> walkCall(call, boundNames, inSensitive);
             default -> expression.children().forEach(child -> walk(child, boundNames, inSensitive));
         }
+    }
+
+    /** Walks a loop's collection, and returns the names that are bound in its body. */
+    private Set<String> enterLoop(LoopHeader header, Set<String> boundNames, boolean inSensitive) {
+        walk(header.collection(), boundNames, inSensitive);
+        return bind(boundNames, header.keyVariable(), header.valueVariable());
     }
 
     private void walkAll(Set<String> boundNames, boolean inSensitive, @Nullable Expression... expressions) {
@@ -195,10 +198,8 @@ public final class ReferenceFinder {
                     walkParts(directive.whenTrue(), boundNames, inSensitive);
                     walkParts(directive.whenFalse(), boundNames, inSensitive);
                 }
-                case TemplatePart.ForDirective loop -> {
-                    walk(loop.collection(), boundNames, inSensitive);
-                    walkParts(loop.body(), bind(boundNames, loop.keyVariable(), loop.valueVariable()), inSensitive);
-                }
+                case TemplatePart.ForDirective loop ->
+                    walkParts(loop.body(), enterLoop(loop.header(), boundNames, inSensitive), inSensitive);
             }
         }
     }

@@ -104,7 +104,7 @@ final class TemplateEvaluator {
 
     private void collectFor(TemplatePart.ForDirective loop, Scope scope, Fragments fragments) {
         try {
-            Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+            Value collection = evaluator.evaluateOrThrow(loop.header().collection(), scope);
             if (OpaqueValues.isUnknown(collection)) {
                 fragments.values.add(collection);
                 return;
@@ -112,8 +112,9 @@ final class TemplateEvaluator {
             if (collection instanceof Value.Secret) {
                 fragments.values.add(SENSITIVE_MARKER);
             }
-            for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-                Scope inner = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+            for (Iteration iteration :
+                    Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+                Scope inner = iteration.bodyScope(scope, loop.header());
                 collect(loop.body(), inner, fragments);
             }
         } catch (EvaluationFailure failure) {

@@ -5,6 +5,7 @@ import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class ForParser {
     static final String SUMMARY = "Invalid for-expression";
 
-    /** The header {@code for key, value in collection}. The key is null if only one name is given. */
-    record Header(@Nullable String key, String value, Expression collection) {}
-
     private final ParseContext context;
 
     ForParser(ParseContext context) {
@@ -24,7 +22,7 @@ final class ForParser {
     }
 
     Expression parseTuple(Token open) {
-        Header header = parseHeaderAndColon();
+        LoopHeader header = parseHeaderAndColon();
         Expression value = context.expressions.parse();
         if (context.tokens.isAt(TokenKind.ARROW)) {
             throw context.fail(
@@ -33,12 +31,11 @@ final class ForParser {
         }
         Expression condition = parseCondition();
         Token close = readClosingBracket(TokenKind.BRACKET_CLOSE, "]", open);
-        return new ForTuple(
-                header.key(), header.value(), header.collection(), value, condition, context.range(open, close));
+        return new ForTuple(header, value, condition, context.range(open, close));
     }
 
     Expression parseObject(Token open) {
-        Header header = parseHeaderAndColon();
+        LoopHeader header = parseHeaderAndColon();
         Expression key = context.expressions.parse();
         context.expect(
                 TokenKind.ARROW,
@@ -52,19 +49,11 @@ final class ForParser {
         }
         Expression condition = parseCondition();
         Token close = readClosingBracket(TokenKind.BRACE_CLOSE, "}", open);
-        return new ForObject(
-                header.key(),
-                header.value(),
-                header.collection(),
-                key,
-                value,
-                grouping,
-                condition,
-                context.range(open, close));
+        return new ForObject(header, key, value, grouping, condition, context.range(open, close));
     }
 
     /** Parses the header, from {@code for} to the end of the collection expression. */
-    Header parseHeader() {
+    LoopHeader parseHeader() {
         context.tokens.read();
         String first = readVariableName();
         String second = null;
@@ -77,11 +66,11 @@ final class ForParser {
         }
         context.tokens.read();
         Expression collection = context.expressions.parse();
-        return second == null ? new Header(null, first, collection) : new Header(first, second, collection);
+        return second == null ? new LoopHeader(null, first, collection) : new LoopHeader(first, second, collection);
     }
 
-    private Header parseHeaderAndColon() {
-        Header header = parseHeader();
+    private LoopHeader parseHeaderAndColon() {
+        LoopHeader header = parseHeader();
         context.expect(TokenKind.COLON, SUMMARY, "Expected a colon and the result expression after the collection.");
         return header;
     }

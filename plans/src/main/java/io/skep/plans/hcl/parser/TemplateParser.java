@@ -7,6 +7,7 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
@@ -186,13 +187,8 @@ final class TemplateParser {
                 throw context.fail(misplacedError(end));
             }
             position++;
-            ForParser.Header header = loop.header();
-            return new TemplatePart.ForDirective(
-                    header.key(),
-                    header.value(),
-                    header.collection(),
-                    body,
-                    loop.range().to(end.range()));
+            LoopHeader header = loop.header();
+            return new TemplatePart.ForDirective(header, body, loop.range().to(end.range()));
         }
 
         private static Diagnostic unclosedError(TemplatePiece directive) {

@@ -1,6 +1,7 @@
 package io.skep.plans.hcl.parser;
 
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.text.SourceRange;
 
 /** An element of a template in flat form, before directives are nested around the content they enclose. */
@@ -30,7 +31,7 @@ sealed interface TemplatePiece {
 
     record EndIf(SourceRange range) implements TemplatePiece {}
 
-    record For(ForParser.Header header, SourceRange range) implements TemplatePiece {}
+    record For(LoopHeader header, SourceRange range) implements TemplatePiece {}
 
     record EndFor(SourceRange range) implements TemplatePiece {}
 }

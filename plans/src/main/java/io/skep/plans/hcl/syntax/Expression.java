@@ -55,8 +55,8 @@ public sealed interface Expression
                 object.entries().stream()
                         .flatMap(entry -> Stream.of(entry.key(), entry.value()))
                         .toList();
-            case ForTuple loop -> withoutNulls(loop.collection(), loop.value(), loop.condition());
-            case ForObject loop -> withoutNulls(loop.collection(), loop.key(), loop.value(), loop.condition());
+            case ForTuple loop -> withoutNulls(loop.header().collection(), loop.value(), loop.condition());
+            case ForObject loop -> withoutNulls(loop.header().collection(), loop.key(), loop.value(), loop.condition());
             case Parentheses parentheses -> List.of(parentheses.inner());
         };
     }
@@ -160,16 +160,11 @@ public sealed interface Expression
     record ObjectEntry(Expression key, Expression value, SourceRange range) {}
 
     /**
-     * A for-expression that produces a list, {@code [for key, value in collection : value if condition]}. {@code
-     * keyVariable} and {@code condition} are optional.
+     * A for-expression that produces a list, {@code [for key, value in collection : value if condition]}. The
+     * condition is optional.
      */
     record ForTuple(
-            @Nullable String keyVariable,
-            String valueVariable,
-            Expression collection,
-            Expression value,
-            @Nullable Expression condition,
-            SourceRange range)
+            LoopHeader header, Expression value, @Nullable Expression condition, SourceRange range)
             implements Expression {}
 
     /**
@@ -177,9 +172,7 @@ public sealed interface Expression
      * grouping} is set, values with the same key are collected in a list.
      */
     record ForObject(
-            @Nullable String keyVariable,
-            String valueVariable,
-            Expression collection,
+            LoopHeader header,
             Expression key,
             Expression value,
             boolean grouping,

@@ -4,7 +4,6 @@ import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a {@link Template}. Trim markers ({@code ~}) have already been applied to the adjacent text, and heredoc
@@ -33,16 +32,9 @@ public sealed interface TemplatePart {
     }
 
     /**
-     * The directive {@code %{for key, value in collection}...%{endfor}}. {@code keyVariable} is null if only one name
-     * is given.
+     * The directive {@code %{for key, value in collection}...%{endfor}}.
      */
-    record ForDirective(
-            @Nullable String keyVariable,
-            String valueVariable,
-            Expression collection,
-            List<TemplatePart> body,
-            SourceRange range)
-            implements TemplatePart {
+    record ForDirective(LoopHeader header, List<TemplatePart> body, SourceRange range) implements TemplatePart {
         public ForDirective {
             body = List.copyOf(body);
         }
@@ -59,7 +51,9 @@ public sealed interface TemplatePart {
                         Stream.concat(conditional.whenTrue().stream(), conditional.whenFalse().stream())
                                 .flatMap(TemplatePart::expressions));
             case ForDirective loop ->
-                Stream.concat(Stream.of(loop.collection()), loop.body().stream().flatMap(TemplatePart::expressions));
+                Stream.concat(
+                        Stream.of(loop.header().collection()),
+                        loop.body().stream().flatMap(TemplatePart::expressions));
         };
     }
 }

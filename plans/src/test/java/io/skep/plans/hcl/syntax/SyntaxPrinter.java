@@ -55,10 +55,12 @@ public final class SyntaxPrinter {
                         .map(entry -> print(entry.key()) + " = " + print(entry.value()))
                         .collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection()) + " : "
-                        + print(loop.value()) + condition(loop.condition()) + "]";
+                "[for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + " : " + print(loop.value()) + condition(loop.condition())
+                        + "]";
             case ForObject loop ->
-                "{for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection()) + " : "
+                "{for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + " : "
                         + print(loop.key()) + " => " + print(loop.value()) + (loop.grouping() ? "..." : "")
                         + condition(loop.condition()) + "}";
             case Parentheses parentheses -> "P(" + print(parentheses.inner()) + ")";
@@ -84,8 +86,8 @@ public final class SyntaxPrinter {
                 "if " + print(conditional.condition()) + parts(conditional.whenTrue()) + "else"
                         + parts(conditional.whenFalse());
             case TemplatePart.ForDirective loop ->
-                "for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection())
-                        + parts(loop.body());
+                "for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + parts(loop.body());
         };
     }
 

@@ -19,6 +19,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -120,7 +121,10 @@ final class DynamicBlocks {
         return new AttributeSyntax(
                 type,
                 range,
-                call("one", List.of(new ForTuple(null, "blocks", candidates, all, notEmpty, range)), range),
+                call(
+                        "one",
+                        List.of(new ForTuple(new LoopHeader(null, "blocks", candidates), all, notEmpty, range)),
+                        range),
                 range);
     }
 
@@ -150,14 +154,10 @@ final class DynamicBlocks {
                         .toList(),
                 false,
                 range);
-        Expression elements = new ForTuple("key", "value", forEach.get().expression(), element, null, range);
-        return new ForTuple(
-                null,
-                iteratorName(block, typeOf(block)),
-                elements,
-                asObject(content.get().body()),
-                null,
-                range);
+        Expression elements =
+                new ForTuple(new LoopHeader("key", "value", forEach.get().expression()), element, null, range);
+        LoopHeader header = new LoopHeader(null, iteratorName(block, typeOf(block)), elements);
+        return new ForTuple(header, asObject(content.get().body()), null, range);
     }
 
     private Expression asObject(Body body) {
