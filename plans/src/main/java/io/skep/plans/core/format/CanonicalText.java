@@ -1,6 +1,7 @@
 package io.skep.plans.core.format;
 
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
 import java.io.StringWriter;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -9,12 +10,13 @@ import tools.jackson.core.json.JsonFactory;
 /** Renders a value as canonical text, for hashing and comparison only. Equal values have equal text. */
 public final class CanonicalText {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final ValueJsonWriter PLAINTEXT_WRITER = new ValueJsonWriter(CanonicalText::writeInPlaintext);
 
     private CanonicalText() {}
 
     /** Renders secrets in plaintext. The caller must hash the result and discard it. */
     static String withPlaintextSecrets(Value value) {
-        return render(value, new ValueJsonWriter(new PlaintextSecretWriter()));
+        return render(value, PLAINTEXT_WRITER);
     }
 
     /** Renders secrets as their digests. */
@@ -40,21 +42,8 @@ public final class CanonicalText {
         return text.toString();
     }
 
-    private record PlaintextSecretWriter() implements ValueJsonWriter.SecretWriter {
-        @Override
-        public void write(Value secret, JsonGenerator json) {
-            switch (secret) {
-                case Value.Secret(Value inner, var _) -> new ValueJsonWriter(this).write(inner, json);
-                case Value.Masked(String digest, var _) -> json.writeString(digest);
-                case Value.Text _,
-                        Value.Numeric _,
-                        Value.Bool _,
-                        Value.Nothing _,
-                        Value.Items _,
-                        Value.Unique _,
-                        Value.Entries _,
-                        Value.Later _ -> throw new IllegalArgumentException("not a secret");
-            }
-        }
+    private static void writeInPlaintext(Value secret, JsonGenerator json) {
+        Value content = secret instanceof Value.Masked masked ? Values.text(masked.digest()) : Values.revealed(secret);
+        PLAINTEXT_WRITER.write(content, json);
     }
 }

@@ -34,6 +34,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Reads and writes the JSON of states, plans and journals. A record is an object of its components, and an address is a
@@ -86,10 +87,14 @@ public final class StoredJson {
     private static JsonMapper createMapper(SortedMap<String, Class<? extends Step>> stepClasses) {
         SimpleModule module = new SimpleModule("skep");
         module.addSerializer(Value.class, new DigestingWriter());
-        addReaders(module);
-        module.addSerializer(Address.class, new AddressWriter()).addDeserializer(Address.class, new AddressReader());
-        module.addKeySerializer(Address.class, new AddressKeyWriter())
-                .addKeyDeserializer(Address.class, new AddressKeyReader());
+        addReader(module, Value.class);
+        Stream.of(Value.class.getPermittedSubclasses())
+                .filter(type -> type != Value.Secret.class) // a stored secret is read as Masked
+                .forEach(type -> addReader(module, type.asSubclass(Value.class)));
+        module.addSerializer(Address.class, ToStringSerializer.instance)
+                .addDeserializer(Address.class, new AddressReader());
+        // Jackson writes a key as its toString().
+        module.addKeyDeserializer(Address.class, new AddressKeyReader());
         JsonFactory json = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -156,17 +161,8 @@ public final class StoredJson {
                 .toArray(NamedType[]::new);
     }
 
-    private static void addReaders(SimpleModule module) {
-        module.addDeserializer(Value.class, new ValueJsonReader<>(Value.class));
-        module.addDeserializer(Value.Text.class, new ValueJsonReader<>(Value.Text.class));
-        module.addDeserializer(Value.Numeric.class, new ValueJsonReader<>(Value.Numeric.class));
-        module.addDeserializer(Value.Bool.class, new ValueJsonReader<>(Value.Bool.class));
-        module.addDeserializer(Value.Nothing.class, new ValueJsonReader<>(Value.Nothing.class));
-        module.addDeserializer(Value.Items.class, new ValueJsonReader<>(Value.Items.class));
-        module.addDeserializer(Value.Unique.class, new ValueJsonReader<>(Value.Unique.class));
-        module.addDeserializer(Value.Entries.class, new ValueJsonReader<>(Value.Entries.class));
-        module.addDeserializer(Value.Later.class, new ValueJsonReader<>(Value.Later.class));
-        module.addDeserializer(Value.Masked.class, new ValueJsonReader<>(Value.Masked.class));
+    private static <V extends Value> void addReader(SimpleModule module, Class<V> type) {
+        module.addDeserializer(type, new ValueJsonReader<>(type));
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
@@ -180,13 +176,6 @@ public final class StoredJson {
         }
     }
 
-    private static final class AddressWriter extends ValueSerializer<Address> {
-        @Override
-        public void serialize(Address address, JsonGenerator json, SerializationContext context) {
-            json.writeString(address.toString());
-        }
-    }
-
     private static final class AddressReader extends ValueDeserializer<Address> {
         @Override
         public Address deserialize(JsonParser json, DeserializationContext context) {
@@ -196,13 +185,6 @@ public final class StoredJson {
             } catch (IllegalArgumentException e) {
                 return context.reportInputMismatch(Address.class, "%s", e.getMessage());
             }
-        }
-    }
-
-    private static final class AddressKeyWriter extends ValueSerializer<Address> {
-        @Override
-        public void serialize(Address address, JsonGenerator json, SerializationContext context) {
-            json.writeName(address.toString());
         }
     }
 

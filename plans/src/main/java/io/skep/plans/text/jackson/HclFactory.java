@@ -101,12 +101,7 @@ public final class HclFactory extends TextualTSFactory {
     @Override
     protected JsonParser _createParser(ObjectReadContext readContext, IOContext ioContext, Reader input) {
         try {
-            StringBuilder text = new StringBuilder();
-            char[] buffer = new char[8192];
-            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
-                text.append(buffer, 0, count);
-            }
-            return newParser(readContext, ioContext, text.toString());
+            return newParser(readContext, ioContext, input.readAllAsString());
         } catch (IOException e) {
             throw JacksonIOException.construct(e, null);
         }
