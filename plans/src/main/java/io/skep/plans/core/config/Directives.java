@@ -180,27 +180,20 @@ public record Directives(
 
     /** Returns a copy with other imports. */
     public Directives withImports(SortedMap<Address, Import> others) {
-        return new Directives(
-                lifecycles,
-                moves,
-                removals,
-                others,
-                checks,
-                outputPreconditions,
-                blocks,
-                generators,
-                provisioners,
-                formerMoves,
-                moduleInputs);
+        return with(lifecycles, others);
     }
 
     /** Returns a copy with other lifecycles. */
     public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
+        return with(others, imports);
+    }
+
+    private Directives with(SortedMap<Address, Lifecycle> newLifecycles, SortedMap<Address, Import> newImports) {
         return new Directives(
-                others,
+                newLifecycles,
                 moves,
                 removals,
-                imports,
+                newImports,
                 checks,
                 outputPreconditions,
                 blocks,

@@ -62,6 +62,11 @@ public record Topology(
         return new Topology(name, replacement, outputs, sources, variables, digest, directives, evaluation);
     }
 
+    /** Returns a copy with the given sources, and the same digest. */
+    public Topology withSources(SortedMap<String, String> replacement) {
+        return new Topology(name, resources, outputs, replacement, variables, digest, directives, evaluation);
+    }
+
     /** Returns a copy with the given directives. */
     public Topology with(Directives replacement) {
         return new Topology(name, resources, outputs, sources, variables, digest, replacement, evaluation);

@@ -6,8 +6,10 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The stored state of one resource.
@@ -89,12 +91,12 @@ public record ResourceState(
         return new ResourceState(newAddress, spec, moved, dependencies, status, pendingSerial);
     }
 
-    /** Returns a copy in which a dependency has moved to another address. */
-    public ResourceState withMovedDependency(Address from, Address to) {
-        TreeSet<Address> changed = new TreeSet<>(dependencies);
-        changed.remove(from);
-        changed.add(to);
-        return new ResourceState(address, spec, outputs, changed, status, pendingSerial);
+    /** Returns a copy in which dependencies have moved, given the new address for each old one. */
+    public ResourceState withMovedDependencies(Map<Address, Address> moves) {
+        SortedSet<Address> moved = dependencies.stream()
+                .map(dependency -> moves.getOrDefault(dependency, dependency))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new ResourceState(address, spec, outputs, moved, status, pendingSerial);
     }
 
     /** Returns the resource as it was last applied. It has no source location. */

@@ -47,34 +47,22 @@ public record OperationContext(
 
     /** Returns a copy that reaches the hosts through other connections. */
     public OperationContext withHosts(Hosts newHosts) {
-        return new OperationContext(
-                directory,
-                dataDirectory,
-                types,
-                rules,
-                store,
-                newHosts,
-                credentials,
-                environment,
-                resolver,
-                listener,
-                clock,
-                lineageGenerator,
-                parallelism,
-                lockTimeout,
-                redactor,
-                providers);
+        return with(store, dataDirectory, newHosts);
     }
 
     /** Returns a copy with another state store and data directory. */
     public OperationContext withStore(StateStore newStore, Path newDataDirectory) {
+        return with(newStore, newDataDirectory, hosts);
+    }
+
+    private OperationContext with(StateStore newStore, Path newDataDirectory, Hosts newHosts) {
         return new OperationContext(
                 directory,
                 newDataDirectory,
                 types,
                 rules,
                 newStore,
-                hosts,
+                newHosts,
                 credentials,
                 environment,
                 resolver,

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,7 +71,7 @@ public final class StateBuilder {
             resources.put(to, moved.withAddress(to));
         }
         resources.replaceAll((_, resource) ->
-                resource.dependencies().contains(from) ? resource.withMovedDependency(from, to) : resource);
+                resource.dependencies().contains(from) ? resource.withMovedDependencies(Map.of(from, to)) : resource);
     }
 
     private ResourceState applyIntent(Address address, Intent intent) {

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The result of moving resources to new addresses: a state in which the resources and all dependencies on them are
@@ -118,20 +117,7 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
             }
             state.resource(source).ifPresent(resourceState -> resources.put(target, resourceState.withAddress(target)));
         });
-        resources.replaceAll((_, resourceState) -> withMovedDependencies(moves, resourceState));
+        resources.replaceAll((_, resourceState) -> resourceState.withMovedDependencies(moves));
         return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
-    }
-
-    private static ResourceState withMovedDependencies(SortedMap<Address, Address> moves, ResourceState source) {
-        SortedSet<Address> dependencies = source.dependencies().stream()
-                .map(dependency -> moves.getOrDefault(dependency, dependency))
-                .collect(Collectors.toCollection(TreeSet::new));
-        return new ResourceState(
-                source.address(),
-                source.spec(),
-                source.outputs(),
-                dependencies,
-                source.status(),
-                source.pendingSerial());
     }
 }

@@ -30,15 +30,7 @@ public final class PlanWorkspace {
     private static Topology withSource(Topology topology, Workspace workspace) {
         SortedMap<String, String> sources = new TreeMap<>(topology.sources());
         sources.put(SOURCE, workspace.name());
-        return new Topology(
-                topology.name(),
-                topology.resources(),
-                topology.outputs(),
-                sources,
-                topology.variables(),
-                topology.digest(),
-                topology.directives(),
-                topology.evaluation());
+        return topology.withSources(sources);
     }
 
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */

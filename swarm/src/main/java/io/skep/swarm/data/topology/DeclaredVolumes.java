@@ -197,16 +197,13 @@ public final class DeclaredVolumes {
                     .forEach(constraint -> items.add(Values.text(constraint)));
             constraints = new Value.Items(items);
         }
+        Entries spec = service.spec()
+                .with("mount", OpaqueValues.mapElements(service.spec().get("mount"), this::keepingAccess))
+                .with("constraints", unknown.isEmpty() ? constraints : deferred(constraints, unknown));
         resources.put(
                 service.address(),
-                dependingOn(
-                        service,
-                        service.spec()
-                                .with(
-                                        "mount",
-                                        OpaqueValues.mapElements(service.spec().get("mount"), this::keepingAccess))
-                                .with("constraints", unknown.isEmpty() ? constraints : deferred(constraints, unknown)),
-                        volumes.stream().map(Resource::address).toList()));
+                service.withSpec(spec)
+                        .dependingOn(volumes.stream().map(Resource::address).toList()));
     }
 
     /** Unless a mount has {@code no_copy}, the engine gives an empty volume the owner and mode of the image's directory. */
@@ -305,12 +302,6 @@ public final class DeclaredVolumes {
                                 + " If the service runs once, give it the mode replicated-job.");
             }
         }
-    }
-
-    private static Resource dependingOn(Resource resource, Entries spec, List<Address> others) {
-        SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-        dependencies.addAll(others);
-        return new Resource(resource.address(), spec, dependencies, resource.location());
     }
 
     private void error(String summary, Resource resource, String predicate, String hint) {
