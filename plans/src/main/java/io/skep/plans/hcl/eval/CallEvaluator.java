@@ -207,7 +207,6 @@ final class CallEvaluator {
                         "Invalid expanding argument",
                         "The argument before \"...\" must be a list or set, but it is "
                                 + ValuePrinter.describeType(last) + ".",
-                        argument.range(),
                         argument,
                         scope));
     }

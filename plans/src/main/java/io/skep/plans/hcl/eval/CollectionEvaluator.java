@@ -238,7 +238,6 @@ final class CollectionEvaluator {
                 throw EvaluationFailure.of(
                         "Duplicate object key",
                         "Two elements produce the key " + ValuePrinter.summarize(key) + ". " + advice,
-                        keyExpression.range(),
                         keyExpression,
                         scope);
             }
@@ -279,7 +278,6 @@ final class CollectionEvaluator {
                     .orElseThrow(() -> EvaluationFailure.of(
                             "Invalid object key",
                             "An object key must be a string, but it is " + actual + ".",
-                            keyExpression.range(),
                             keyExpression,
                             scope))
                     .text();

@@ -58,6 +58,11 @@ public final class EvaluationFailure extends RuntimeException {
                 List.of(Diagnostic.error(summary, detail, subject).withValues(referencedValues(node, scope))));
     }
 
+    /** Does the same for a problem with the expression as a whole. */
+    static EvaluationFailure of(String summary, String detail, Expression node, Scope scope) {
+        return of(summary, detail, node.range(), node, scope);
+    }
+
     static EvaluationFailure of(Diagnostic diagnostic, Expression node, Scope scope) {
         return new EvaluationFailure(List.of(diagnostic.withValues(referencedValues(node, scope))));
     }

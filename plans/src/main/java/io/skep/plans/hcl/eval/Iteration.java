@@ -81,17 +81,12 @@ record Iteration(Value key, Value value) {
                 entries.forEach((key, value) -> iterations.add(new Iteration(new Text(key), value)));
             case Nothing _ ->
                 throw EvaluationFailure.of(
-                        "Iteration over null",
-                        "Cannot iterate over a null value.",
-                        expression.range(),
-                        expression,
-                        scope);
+                        "Iteration over null", "Cannot iterate over a null value.", expression, scope);
             case Text _, Value.Numeric _, Value.Bool _, Value.Later _, Secret _, Value.Masked _ ->
                 throw EvaluationFailure.of(
                         "Iteration over a non-iterable value",
                         "Only lists, sets and objects can be iterated over, but this value is "
                                 + ValuePrinter.describeType(collection) + ".",
-                        expression.range(),
                         expression,
                         scope);
         }

@@ -195,7 +195,6 @@ final class OperatorEvaluator {
                         "Inconsistent conditional result types",
                         "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)
                                 + " and the other is " + ValuePrinter.describeType(other) + ".",
-                        conditional.range(),
                         conditional,
                         scope));
     }

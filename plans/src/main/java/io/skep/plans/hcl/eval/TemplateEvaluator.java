@@ -81,7 +81,7 @@ final class TemplateEvaluator {
         String detail = content instanceof Nothing
                 ? "Cannot interpolate null into a string."
                 : "Cannot interpolate " + ValuePrinter.describeType(content) + " into a string.";
-        throw EvaluationFailure.of("Invalid template interpolation", detail, expression.range(), expression, scope);
+        throw EvaluationFailure.of("Invalid template interpolation", detail, expression, scope);
     }
 
     private void collectIf(TemplatePart.IfDirective directive, Scope scope, Fragments fragments) {

@@ -87,11 +87,10 @@ public final class SkepBlockReader {
     private void checkTerraformFiles(AttributeSyntax setting) {
         if (!(setting.expression() instanceof Literal.Bool)
                 || !setting.range().file().endsWith(".hcl")) {
-            evaluation.report(Diagnostic.error(
-                    "Invalid attribute",
+            evaluation.reportInvalid(
+                    setting,
                     "\"" + TERRAFORM_FILES
-                            + "\" decides which files are read, so it must be a literal true or false in a .hcl file.",
-                    setting.expression().range()));
+                            + "\" decides which files are read, so it must be a literal true or false in a .hcl file.");
         }
     }
 
@@ -122,10 +121,9 @@ public final class SkepBlockReader {
                         .filter(_ -> DurationSyntax.nanoseconds(text).orElse(0L) > 0)
                 : Optional.empty();
         if (lifetime.isEmpty()) {
-            evaluation.report(Diagnostic.error(
-                    "Invalid attribute",
-                    "\"expires_after\" must be a positive duration such as \"45m\" or \"8h\". Write three days as \"72h\".",
-                    attribute.expression().range()));
+            evaluation.reportInvalid(
+                    attribute,
+                    "\"expires_after\" must be a positive duration such as \"45m\" or \"8h\". Write three days as \"72h\".");
         }
         return lifetime.map(text -> new Resource(
                 Expiry.ADDRESS,

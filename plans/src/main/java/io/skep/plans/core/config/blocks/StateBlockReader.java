@@ -197,10 +197,8 @@ public final class StateBlockReader {
         Optional<String> text =
                 Conversions.toText(OpaqueValues.reveal(value.get())).map(Text::text);
         if (text.isEmpty() && !isUnknown) {
-            evaluation.report(Diagnostic.error(
-                    "Invalid attribute",
-                    "\"" + attribute.name() + "\" must be a string that is known before the state is read.",
-                    attribute.expression().range()));
+            evaluation.reportInvalid(
+                    attribute, "\"" + attribute.name() + "\" must be a string that is known before the state is read.");
         }
         return text;
     }

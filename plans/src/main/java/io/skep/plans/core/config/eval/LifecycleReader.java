@@ -120,10 +120,7 @@ final class LifecycleReader {
                             "Invalid attribute", "Only a resource block can set \"destroy\".", attribute.nameRange())
                     .withHint("To forget this one instead of destroying it, use a removed block."));
         } else if (!(attribute.expression() instanceof Literal.Bool)) {
-            evaluation.report(Diagnostic.error(
-                    "Invalid attribute",
-                    "\"destroy\" must be the constant true or false.",
-                    attribute.expression().range()));
+            evaluation.reportInvalid(attribute, "\"destroy\" must be the constant true or false.");
         }
     }
 
@@ -152,11 +149,12 @@ final class LifecycleReader {
         }
         Optional<Value> flagValue = value.flatMap(Conversions::toBool).map(bool -> bool);
         if (value.isPresent() && flagValue.isEmpty()) {
-            evaluation.report(Diagnostic.error(
-                    "Invalid attribute",
+            evaluation.reportInvalid(
+                    attribute.orElseThrow(),
                     "\"" + name + "\" must be true or false"
-                            + (value.get() instanceof Value.Later ? ", but its value is known only after apply." : "."),
-                    attribute.orElseThrow().expression().range()));
+                            + (value.get() instanceof Value.Later
+                                    ? ", but its value is known only after apply."
+                                    : "."));
         }
         return flagValue.orElse(Values.bool(false));
     }
@@ -224,10 +222,9 @@ final class LifecycleReader {
         if (attribute.get().expression() instanceof TupleConstructor list) {
             return list.items();
         }
-        evaluation.report(Diagnostic.error(
-                "Invalid attribute",
-                "\"" + name + "\" must be a list" + (name.equals("ignore_changes") ? " or the keyword all." : "."),
-                attribute.get().expression().range()));
+        evaluation.reportInvalid(
+                attribute.get(),
+                "\"" + name + "\" must be a list" + (name.equals("ignore_changes") ? " or the keyword all." : "."));
         return List.of();
     }
 

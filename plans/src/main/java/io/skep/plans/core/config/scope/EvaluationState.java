@@ -205,6 +205,12 @@ public final class EvaluationState {
         }
     }
 
+    /** Reports that an attribute's value is invalid. */
+    public void reportInvalid(AttributeSyntax attribute, String detail) {
+        report(Diagnostic.error(
+                "Invalid attribute", detail, attribute.expression().range()));
+    }
+
     public void addDependency(Address address) {
         if (!dependencyStack.isEmpty()) {
             dependencyStack.peek().add(address);
@@ -258,10 +264,7 @@ public final class EvaluationState {
         Optional<Value> value = evaluate(attribute.get().expression(), Scope.EMPTY);
         Optional<Boolean> flag = value.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (value.isPresent() && flag.isEmpty()) {
-            report(Diagnostic.error(
-                    "Invalid attribute",
-                    "\"" + name + "\" must be true or false.",
-                    attribute.get().expression().range()));
+            reportInvalid(attribute.get(), "\"" + name + "\" must be true or false.");
         }
         return flag.orElse(defaultValue);
     }
