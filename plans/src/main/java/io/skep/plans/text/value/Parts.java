@@ -3,15 +3,24 @@ package io.skep.plans.text.value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Copies a map or a list with some of its parts replaced or left out. No method descends into the parts. */
+/** Copies a map or a list with its parts converted, replaced or left out. No method descends into the parts. */
 public final class Parts {
     private Parts() {}
+
+    /** Converts a Java map by converting each of its values. */
+    public static <T> Entries toEntries(Map<String, T> map, Function<T, Value> converter) {
+        TreeMap<String, Value> entries = new TreeMap<>();
+        map.forEach((key, part) -> entries.put(key, converter.apply(part)));
+        return new Entries(entries);
+    }
 
     /** Replaces each value of a map by a function of its key and itself. */
     public static Entries mapEntries(Entries map, BiFunction<String, Value, Value> mapper) {

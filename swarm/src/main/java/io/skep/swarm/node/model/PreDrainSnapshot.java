@@ -5,7 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
-import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Collection;
@@ -89,13 +89,11 @@ public record PreDrainSnapshot(
 
     /** Returns the snapshot as node outputs. */
     public Entries outputs() {
-        TreeMap<String, Value> counts = new TreeMap<>();
-        running.forEach((id, tasks) -> counts.put(id, Values.number(tasks)));
         return Entries.NONE.with(
                 OUTPUT,
                 Entries.NONE
                         .with(AVAILABILITY, Values.text(availability))
-                        .with(RUNNING, new Entries(counts))
+                        .with(RUNNING, Parts.toEntries(running, tasks -> Values.number(tasks)))
                         .with(OVERLAY, Values.bool(overlayConnected))
                         .with(DEGRADED, Values.texts(degraded)));
     }

@@ -16,6 +16,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
@@ -167,13 +168,7 @@ final class BlockParts {
     }
 
     private static Entries valuesOf(Map<String, Map<String, Part>> sections) {
-        TreeMap<String, Value> values = new TreeMap<>();
-        sections.forEach((section, parts) -> {
-            TreeMap<String, Value> byKey = new TreeMap<>();
-            parts.forEach((key, part) -> byKey.put(key, part.value()));
-            values.put(section, new Entries(byKey));
-        });
-        return new Entries(values);
+        return Parts.toEntries(sections, section -> Parts.toEntries(section, Part::value));
     }
 
     private static boolean isAttribute(BlockType type, String name) {

@@ -21,6 +21,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -403,9 +404,7 @@ final class ModuleEvaluation {
 
         @Override
         public Value whole() {
-            TreeMap<String, Value> values = new TreeMap<>();
-            blocks.forEach((name, block) -> values.put(name, block.referenceValue(Optional.empty())));
-            return new Entries(values);
+            return Parts.toEntries(blocks, block -> block.referenceValue(Optional.empty()));
         }
     }
 

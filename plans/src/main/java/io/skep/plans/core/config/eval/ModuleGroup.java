@@ -4,8 +4,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.NestingGroup;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Binds the name {@code module} in expressions. A member is a module's outputs. skep's own files can also name a
@@ -39,9 +38,7 @@ record ModuleGroup(SortedMap<String, ModuleCalls> modules) implements NestingGro
 
     @Override
     public Value whole() {
-        TreeMap<String, Value> values = new TreeMap<>();
-        modules.forEach((name, calls) -> values.put(name, calls.referenceValue(Optional.empty())));
-        return new Entries(values);
+        return Parts.toEntries(modules, calls -> calls.referenceValue(Optional.empty()));
     }
 
     @Override

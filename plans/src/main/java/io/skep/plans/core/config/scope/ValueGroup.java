@@ -3,13 +3,12 @@ package io.skep.plans.core.config.scope;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -63,9 +62,7 @@ public final class ValueGroup implements Root.Group {
 
     @Override
     public Value whole() {
-        TreeMap<String, Value> resolved = new TreeMap<>();
-        values.forEach((name, lazy) -> resolved.put(name, resolve(lazy)));
-        return new Entries(resolved);
+        return Parts.toEntries(values, lazy -> resolve(lazy));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -92,9 +93,7 @@ final class MapFunctions {
                 transposed.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }
         });
-        TreeMap<String, Value> entries = new TreeMap<>();
-        transposed.forEach((text, keys) -> entries.put(text, new Value.Items(keys)));
-        return new Entries(entries);
+        return Parts.toEntries(transposed, keys -> new Value.Items(keys));
     }
 
     private static Value zipMap(FunctionArguments args) {

@@ -8,13 +8,12 @@ import com.google.re2j.PatternSyntaxException;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.RegexSize;
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
 
@@ -130,9 +129,7 @@ final class RegexFunctions {
 
     private static Value matchValue(Pattern pattern, Matcher matcher) {
         if (!pattern.namedGroups().isEmpty()) {
-            TreeMap<String, Value> groups = new TreeMap<>();
-            pattern.namedGroups().forEach((name, number) -> groups.put(name, textOrNull(matcher.group(number))));
-            return new Entries(groups);
+            return Parts.toEntries(pattern.namedGroups(), number -> textOrNull(matcher.group(number)));
         }
         if (pattern.groupCount() == 0) {
             return textOrNull(matcher.group());
