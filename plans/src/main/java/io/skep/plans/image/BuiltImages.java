@@ -2,7 +2,6 @@ package io.skep.plans.image;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 
@@ -21,9 +20,7 @@ public final class BuiltImages {
         if (image instanceof Value.Text(String name)) {
             return name.startsWith(PREFIX);
         }
-        List<Address> origins = OpaqueValues.origins(List.of(image)).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .toList();
+        List<Address> origins = Address.originsOf(image).toList();
         return !origins.isEmpty() && origins.stream().allMatch(origin -> origin.is(Kinds.IMAGE));
     }
 }

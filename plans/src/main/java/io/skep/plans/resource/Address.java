@@ -1,6 +1,8 @@
 package io.skep.plans.resource;
 
 import io.skep.plans.text.value.HclLiterals;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -73,6 +75,11 @@ public record Address(String module, String kind, String name, Optional<String> 
      */
     public static Address upperBound(String kind) {
         return lowerBound(kind + '\0');
+    }
+
+    /** Returns the resource of each output that the unknown parts of a value wait for. */
+    public static Stream<Address> originsOf(Value value) {
+        return OpaqueValues.origins(List.of(value)).stream().map(origin -> parse(origin.resource()));
     }
 
     /** Returns a view of the entries whose addresses have a kind. It does not visit the other entries. */

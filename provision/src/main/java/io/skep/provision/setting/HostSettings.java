@@ -134,8 +134,7 @@ public final class HostSettings {
             dependencies.add(host.address());
             // The setting must still wait for a dropped host if one of its values uses that host's
             // outputs.
-            OpaqueValues.origins(List.of(values)).stream()
-                    .map(origin -> Address.parse(origin.resource()))
+            Address.originsOf(values)
                     .filter(origin -> setting.dependencies().contains(origin) || Kinds.isFromProvider(origin.kind()))
                     .forEach(dependencies::add);
             resources.put(address, new Resource(address, values, dependencies, setting.location()));

@@ -6,7 +6,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -20,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Completes the per-host resources of {@code wireguard} blocks, so that none has a value of another host. */
 public final class TunnelResources {
@@ -79,14 +77,12 @@ public final class TunnelResources {
         Address host = OnHostType.hostOf(tunnel.address(), tunnel.spec());
         Entries spec = specFor(tunnel.spec(), host, hostName(tunnel));
         TreeSet<Address> dependencies = new TreeSet<>(tunnel.dependencies());
-        origins(tunnel.spec()).forEach(dependencies::remove);
-        origins(spec).filter(Set.copyOf(tunnel.dependencies())::contains).forEach(dependencies::add);
+        Address.originsOf(tunnel.spec()).forEach(dependencies::remove);
+        Address.originsOf(spec)
+                .filter(Set.copyOf(tunnel.dependencies())::contains)
+                .forEach(dependencies::add);
         dependencies.add(host);
         return tunnel.withSpec(spec).withDependencies(dependencies);
-    }
-
-    private static Stream<Address> origins(Entries spec) {
-        return OpaqueValues.origins(List.of(spec)).stream().map(origin -> Address.parse(origin.resource()));
     }
 
     private static String hostName(Resource tunnel) {

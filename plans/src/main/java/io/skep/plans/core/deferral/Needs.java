@@ -9,7 +9,6 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.Collections;
@@ -94,9 +93,7 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
     private Optional<Deferral> needsDependency(Change change) {
         Address address = change.address();
         Entries spec = context.spec(address).orElse(Entries.NONE);
-        List<Address> unknown = OpaqueValues.origins(List.of(spec)).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .toList();
+        List<Address> unknown = Address.originsOf(spec).toList();
         return context.dependencies(address).stream()
                 .filter(deferred::containsKey)
                 .filter(dependency -> unknown.contains(dependency) || holdsBack(dependency, hostsOf(address, spec)))

@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,6 +71,6 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
     }
 
     private static Stream<Address> resourcesBehind(Value value) {
-        return OpaqueValues.origins(List.of(value)).stream().map(origin -> Address.parse(origin.resource()));
+        return Address.originsOf(value);
     }
 }

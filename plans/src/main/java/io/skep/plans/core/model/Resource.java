@@ -2,7 +2,6 @@ package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
@@ -53,8 +52,6 @@ public record Resource(
 
     /** Returns a copy that also depends on the resources whose outputs the unknown parts of a value wait for. */
     public Resource dependingOnOriginsOf(Value value) {
-        return dependingOn(OpaqueValues.origins(List.of(value)).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .toList());
+        return dependingOn(Address.originsOf(value).toList());
     }
 }

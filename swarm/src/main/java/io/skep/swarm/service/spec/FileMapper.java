@@ -4,7 +4,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -84,9 +83,7 @@ final class FileMapper {
     }
 
     private static Optional<Address> soleOrigin(Value value) {
-        List<Address> origins = OpaqueValues.origins(List.of(value)).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .toList();
+        List<Address> origins = Address.originsOf(value).toList();
         return origins.size() == 1 ? Optional.of(origins.getFirst()) : Optional.empty();
     }
 
