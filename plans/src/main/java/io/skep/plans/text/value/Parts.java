@@ -22,6 +22,15 @@ public final class Parts {
         return new Entries(entries);
     }
 
+    /** Pairs each key with the value at the same index. Of equal keys, the last one counts. */
+    public static Entries zip(List<String> keys, List<Value> values) {
+        TreeMap<String, Value> entries = new TreeMap<>();
+        for (int index = 0; index < keys.size(); index++) {
+            entries.put(keys.get(index), values.get(index));
+        }
+        return new Entries(entries);
+    }
+
     /** Replaces each value of a map by a function of its key and itself. */
     public static Entries mapEntries(Entries map, BiFunction<String, Value, Value> mapper) {
         TreeMap<String, Value> mapped = new TreeMap<>(map.entries());

@@ -42,9 +42,7 @@ public final class Values {
 
     /** Creates a map of strings. */
     public static Entries textEntries(Map<String, String> entries) {
-        TreeMap<String, Value> values = new TreeMap<>();
-        entries.forEach((key, text) -> values.put(key, new Text(text)));
-        return new Entries(values);
+        return Parts.toEntries(entries, Text::new);
     }
 
     /**
@@ -52,13 +50,7 @@ public final class Values {
      * print.
      */
     public static Optional<String> textOf(Entries entries, String key) {
-        return switch (revealed(entries.get(key))) {
-            case Text(String text) -> Optional.of(text);
-            case Numeric number -> Optional.of(number.plain());
-            case Bool(boolean value) -> Optional.of(Boolean.toString(value));
-            case Value.Nothing _, Items _, Value.Unique _, Entries _, Value.Later _, Value.Secret _, Value.Masked _ ->
-                Optional.empty();
-        };
+        return Conversions.toText(revealed(entries.get(key))).map(Text::text);
     }
 
     /** Returns the whole number for a key, if present. */
@@ -80,13 +72,7 @@ public final class Values {
 
     /** Returns the list, or the sorted elements of the set, for a key. The result is empty if the key is absent. */
     public static List<Value> itemsOf(Entries entries, String key) {
-        return switch (revealed(entries.get(key))) {
-            case Items(List<Value> items) -> items;
-            case Value.Unique(var members) ->
-                members.stream().<Value>map(Text::new).toList();
-            case Text _, Numeric _, Bool _, Value.Nothing _, Entries _, Value.Later _, Value.Secret _, Value.Masked _ ->
-                List.of();
-        };
+        return Conversions.toList(revealed(entries.get(key))).orElse(List.of());
     }
 
     /** Returns the strings in the list for a key, or an empty list if the key is absent. */

@@ -93,7 +93,7 @@ public record PreDrainSnapshot(
                 OUTPUT,
                 Entries.NONE
                         .with(AVAILABILITY, Values.text(availability))
-                        .with(RUNNING, Parts.toEntries(running, tasks -> Values.number(tasks)))
+                        .with(RUNNING, Parts.toEntries(running, Values::number))
                         .with(OVERLAY, Values.bool(overlayConnected))
                         .with(DEGRADED, Values.texts(degraded)));
     }

@@ -62,7 +62,7 @@ public final class ValueGroup implements Root.Group {
 
     @Override
     public Value whole() {
-        return Parts.toEntries(values, lazy -> resolve(lazy));
+        return Parts.toEntries(values, this::resolve);
     }
 
     @Override

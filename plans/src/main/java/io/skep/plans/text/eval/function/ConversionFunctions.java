@@ -7,15 +7,14 @@ import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.eval.function.Function.FunctionParameter;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Type conversion functions, such as {@code tostring} and {@code tolist}. */
 final class ConversionFunctions {
@@ -78,10 +77,6 @@ final class ConversionFunctions {
     private static Value toMap(FunctionArguments args) {
         List<String> keys = new ArrayList<>(args.map(0).keySet());
         List<Value> values = unify(List.copyOf(args.map(0).values()));
-        TreeMap<String, Value> entries = new TreeMap<>();
-        for (int index = 0; index < keys.size(); index++) {
-            entries.put(keys.get(index), values.get(index));
-        }
-        return new Entries(entries);
+        return Parts.zip(keys, values);
     }
 }

@@ -93,7 +93,7 @@ final class MapFunctions {
                 transposed.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }
         });
-        return Parts.toEntries(transposed, keys -> new Value.Items(keys));
+        return Parts.toEntries(transposed, Items::new);
     }
 
     private static Value zipMap(FunctionArguments args) {
@@ -102,10 +102,6 @@ final class MapFunctions {
         if (keys.size() != values.size()) {
             throw args.callFailure("there are " + keys.size() + " keys and " + values.size() + " values.");
         }
-        TreeMap<String, Value> entries = new TreeMap<>();
-        for (int index = 0; index < keys.size(); index++) {
-            entries.put(keys.get(index), values.get(index));
-        }
-        return new Entries(entries);
+        return Parts.zip(keys, values);
     }
 }
