@@ -7,7 +7,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestRun.Expectation;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.warning.TopologyWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,11 +77,11 @@ public final class TestReferenceValidator {
         Stream.concat(file.overrides().stream(), run.overrides().stream())
                 .filter(override ->
                         topology.evaluation().isComplete() && declared.stream().noneMatch(override.target()::includes))
-                .forEach(override ->
-                        evaluation.report(TopologyWarnings.TEST_OVERRIDE_UNUSED.insteadOf(errorWithSuggestion(
+                .forEach(override -> evaluation.report(TopologyWarnings.TEST_OVERRIDE_UNUSED.insteadOf(Diagnostic.error(
                                 "Override has no effect",
                                 "The topology of this run has no " + override.target() + ".",
-                                override.range(),
+                                override.range())
+                        .suggesting(
                                 override.target().toString(),
                                 declared.stream().map(Address::toString).toList()))));
     }
@@ -106,27 +105,19 @@ public final class TestReferenceValidator {
         topology.resources()
                 .keySet()
                 .forEach(address -> names.add(address.block().toString()));
-        return errorWithSuggestion(
-                "Unknown name in expect_failures",
-                "The topology does not declare " + expectation.text()
-                        + ". expect_failures can only list variables, checks, policies and resources.",
-                expectation.range(),
-                expectation.text(),
-                names);
+        return Diagnostic.error(
+                        "Unknown name in expect_failures",
+                        "The topology does not declare " + expectation.text()
+                                + ". expect_failures can only list variables, checks, policies and resources.",
+                        expectation.range())
+                .suggesting(expectation.text(), names);
     }
 
     private static Diagnostic unknownVariable(AttributeSyntax attribute, Collection<String> variables) {
-        return errorWithSuggestion(
-                "Unknown variable",
-                "There is no variable named \"" + attribute.name() + "\".",
-                attribute.nameRange(),
-                attribute.name(),
-                variables);
-    }
-
-    private static Diagnostic errorWithSuggestion(
-            String summary, String detail, SourceRange range, String name, Collection<String> declared) {
-        Diagnostic diagnostic = Diagnostic.error(summary, detail, range);
-        return diagnostic.suggesting(name, declared);
+        return Diagnostic.error(
+                        "Unknown variable",
+                        "There is no variable named \"" + attribute.name() + "\".",
+                        attribute.nameRange())
+                .suggesting(attribute.name(), variables);
     }
 }

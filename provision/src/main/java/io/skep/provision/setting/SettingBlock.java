@@ -131,8 +131,7 @@ public final class SettingBlock implements BlockType {
         FirewallBlock.problems(spec).forEach(problem -> problems.putIfAbsent("allow", problem + "."));
         HostSettings.findInvalidSelector(fields.hosts().orElse(List.of()))
                 .ifPresent(problem -> problems.put(SettingControls.HOSTS, problem));
-        problems.forEach(
-                (field, problem) -> block.diagnostics().error("Invalid " + name(), problem, block.rangeOf(field)));
+        problems.forEach((field, problem) -> block.error(field, "Invalid " + name(), problem));
         found.warnings()
                 .forEach((field, problem) -> block.diagnostics()
                         .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(block.rangeOf(field), problem)));

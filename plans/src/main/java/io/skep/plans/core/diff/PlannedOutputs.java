@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Computes the values that the topology's {@code output} blocks will have after the apply. A resource that the
@@ -53,7 +52,7 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
     /** Returns whether a value needs a resource that does not exist, and that this plan does not create. */
     private boolean staysUnknown(Value value) {
         return isPartial
-                && resourcesBehind(value)
+                && Address.originsOf(value)
                         .anyMatch(resource -> !selected.containsKey(resource)
                                 && inputs.outputs(resource).entries().isEmpty());
     }
@@ -64,13 +63,9 @@ public record PlannedOutputs(PlanInputs inputs, SortedMap<Address, Change> selec
         if (isPartial) {
             outputs.putAll(inputs.state().outputs());
             outputs.keySet()
-                    .removeIf(name -> resourcesBehind(topology.outputs().getOrDefault(name, Value.NOTHING))
+                    .removeIf(name -> Address.originsOf(topology.outputs().getOrDefault(name, Value.NOTHING))
                             .anyMatch(address -> selected.containsKey(address)));
         }
         return outputs;
-    }
-
-    private static Stream<Address> resourcesBehind(Value value) {
-        return Address.originsOf(value);
     }
 }
