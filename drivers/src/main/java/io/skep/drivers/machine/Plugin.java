@@ -1,8 +1,12 @@
 package io.skep.drivers.machine;
 
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -17,6 +21,17 @@ public interface Plugin extends AutoCloseable {
 
     /** Restores the plugin's config for a machine. The config is JSON that only the plugin understands. */
     void loadConfig(String config) throws RemoteException;
+
+    /** Restores a machine's config and returns this plugin. If that fails, closes the plugin. */
+    default Plugin restoring(String config) throws RemoteException {
+        try {
+            loadConfig(config);
+            return this;
+        } catch (RemoteException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
 
     /** Returns the plugin's current config for the machine. */
     String config() throws RemoteException;
@@ -65,7 +80,7 @@ public interface Plugin extends AutoCloseable {
 
     void remove() throws RemoteException;
 
-    PluginMachineState state() throws RemoteException;
+    MachineState state() throws RemoteException;
 
     /** Returns the SSH connection details of the running machine. */
     SshAccess sshAccess() throws RemoteException;
@@ -86,25 +101,32 @@ public interface Plugin extends AutoCloseable {
     @Override
     void close();
 
-    /** The states of a machine, with their numbers in the plugin protocol. */
-    enum PluginMachineState {
-        UNKNOWN(0),
-        RUNNING(1),
-        PAUSED(2),
-        SAVED(3),
-        STOPPED(4),
-        STOPPING(5),
-        STARTING(6),
-        ERROR(7),
-        TIMEOUT(8);
+    /** The states of a machine, with their numbers in the plugin protocol and the names that Docker Machine prints. */
+    enum MachineState {
+        UNKNOWN(0, ""),
+        RUNNING(1, "Running"),
+        PAUSED(2, "Paused"),
+        SAVED(3, "Saved"),
+        STOPPED(4, "Stopped"),
+        STOPPING(5, "Stopping"),
+        STARTING(6, "Starting"),
+        ERROR(7, "Error"),
+        TIMEOUT(8, "Timeout");
 
         private final int number;
+        private final String displayName;
 
-        PluginMachineState(int number) {
+        MachineState(int number, String displayName) {
             this.number = number;
+            this.displayName = displayName;
         }
 
-        static PluginMachineState of(int number) {
+        @Override
+        public String toString() {
+            return displayName;
+        }
+
+        static MachineState of(int number) {
             return Stream.of(values())
                     .filter(state -> state.number == number)
                     .findFirst()
@@ -117,5 +139,14 @@ public interface Plugin extends AutoCloseable {
      *
      * @param key the private key file; empty if an SSH agent holds the key
      */
-    record SshAccess(String address, int port, String user, String key) {}
+    record SshAccess(String address, int port, String user, String key) {
+        public Endpoint toEndpoint(HostTrust trust) {
+            return new Endpoint(
+                    address,
+                    port,
+                    user,
+                    Optional.of(key).filter(path -> !path.isEmpty()).map(Path::of),
+                    trust);
+        }
+    }
 }

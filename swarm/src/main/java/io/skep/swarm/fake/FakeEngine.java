@@ -6,13 +6,13 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
-import io.skep.swarm.document.ObservedValues;
-import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.manager.EngineStart;
-import io.skep.swarm.manager.NodeIdentity;
-import io.skep.swarm.network.GossipPort;
+import io.skep.swarm.engineapi.document.ObservedValues;
+import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.network.host.GossipPort;
+import io.skep.swarm.node.model.EngineStart;
+import io.skep.swarm.node.model.NodeIdentity;
 import io.skep.swarm.service.rollout.FailedPull;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -332,8 +332,8 @@ public final class FakeEngine implements Connection {
             return Optional.of(containers.legacyInfo(line));
         }
 
-        boolean succeeds = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
-                || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
+        boolean succeeds =
+                line.startsWith("test -e /proc/net/ip_vs ") || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
         return succeeds ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
     }
 

@@ -15,7 +15,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

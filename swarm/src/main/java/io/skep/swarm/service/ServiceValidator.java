@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.engineapi.document.ServiceMode;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.spec.ServiceSpec;

@@ -11,13 +11,12 @@ import io.skep.cli.report.Reporter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CapacityErrors;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.message.HostMessages;
-import io.skep.cli.view.plan.OmissionsView;
-import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
+import io.skep.cli.view.plan.summary.OmissionsView;
+import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.cli.warning.LateWarnings;
 import io.skep.cli.warning.RemainingWork;
@@ -28,7 +27,7 @@ import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
@@ -48,7 +47,7 @@ import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.cluster.NewUnlockKey;
-import io.skep.swarm.node.SwarmPreflight;
+import io.skep.swarm.cluster.SwarmPreflight;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,12 +66,11 @@ import java.util.stream.Stream;
  */
 public final class ApplyWorkflow {
     private final CommandSession session;
-    private final OutputOptions outputOptions;
     private final boolean autoApprove;
     private final boolean runPreflight;
 
-    public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove) {
-        this(session, outputOptions, autoApprove, /* runPreflight= */ true);
+    public ApplyWorkflow(CommandSession session, boolean autoApprove) {
+        this(session, autoApprove, /* runPreflight= */ true);
     }
 
     /**
@@ -80,10 +78,8 @@ public final class ApplyWorkflow {
      *
      * @param runPreflight whether to run the preflight checks before the first step
      */
-    public ApplyWorkflow(
-            CommandSession session, OutputOptions outputOptions, boolean autoApprove, boolean runPreflight) {
+    public ApplyWorkflow(CommandSession session, boolean autoApprove, boolean runPreflight) {
         this.session = session;
-        this.outputOptions = outputOptions;
         this.autoApprove = autoApprove;
         this.runPreflight = runPreflight;
     }
@@ -130,7 +126,7 @@ public final class ApplyWorkflow {
     /** Asks the user to approve a plan. Only {@code yes} is accepted, and it may come from a pipe. */
     private boolean isApproved(Plan plan, String operation) {
         Optional<String> answer = Optional.empty();
-        if (outputOptions.canPrompt()) {
+        if (session.output().canPrompt()) {
             String question = operation.equals("destroy")
                     ? "Destroy all of these resources"
                     : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
@@ -160,7 +156,7 @@ public final class ApplyWorkflow {
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
         Optional<ExitCode> declined =
-                autoApprove ? Optional.empty() : localChanges.ask(session.skep().context(), outputOptions);
+                autoApprove ? Optional.empty() : localChanges.ask(session.skep().context(), session.output());
         if (declined.isPresent()) {
             return declined.get();
         }
@@ -238,7 +234,7 @@ public final class ApplyWorkflow {
         if (result.isComplete()) {
             reportFindings(result);
             return Optional.empty();
-        } else if (exitCodeOf(result) == ExitCode.REFUSED) {
+        } else if (ExitCode.of(result) == ExitCode.REFUSED) {
             // The step has undone its work, and would only be refused again.
             reportFindings(result);
             result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
@@ -254,16 +250,7 @@ public final class ApplyWorkflow {
         reportFindings(result);
         reportOmissions(plan);
         adviseResuming(session, result, resume);
-        return exitCodeOf(result);
-    }
-
-    private static ExitCode exitCodeOf(ApplyResult incomplete) {
-        return incomplete.interrupted()
-                ? ExitCode.INTERRUPTED
-                : incomplete
-                        .commonConvergenceOutcome()
-                        .map(ExitCode::forFailureKind)
-                        .orElse(ExitCode.PARTIAL);
+        return ExitCode.of(result);
     }
 
     private String elapsedSince(Instant start) {

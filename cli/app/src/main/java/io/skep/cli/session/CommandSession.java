@@ -17,7 +17,7 @@ import io.skep.cli.warning.WarningSelection;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
@@ -49,6 +49,7 @@ import java.util.UUID;
 public final class CommandSession implements FleetWatcher.Source, AutoCloseable {
     private final SkepCommand skep;
     private final PlanningOptions options;
+    private final OutputOptions output;
     private final Reporter reporter;
     private final Components components;
     private final HostConnections connections;
@@ -67,9 +68,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Empty until the backend is first needed. */
     private Optional<BackendConfig> backend = Optional.empty();
 
-    private CommandSession(SkepCommand skep, PlanningOptions options, Reporter reporter) {
+    private CommandSession(SkepCommand skep, PlanningOptions options, OutputOptions output, Reporter reporter) {
         this.skep = skep;
         this.options = options;
+        this.output = output;
         this.reporter = reporter;
         this.components = skep.context().components().get();
         this.connections =
@@ -84,21 +86,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /**
      * Runs an action in a new session and returns its exit code. The output options select a JSON or a human-readable
-     * reporter, which is notified if the action throws.
+     * reporter, which writes to the given context and is notified if the action throws.
      */
-    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, SessionAction action)
+    static int run(SkepCommand skep, CommandContext context, SessionOptions options, SessionAction action)
             throws Exception {
-        return run(skep, skep.context(), options, outputOptions, action);
-    }
-
-    /** Runs an action in a new session whose reporter writes to the given context. */
-    static int run(
-            SkepCommand skep,
-            CommandContext context,
-            PlanningOptions options,
-            OutputOptions outputOptions,
-            SessionAction action)
-            throws Exception {
+        OutputOptions outputOptions = options.output();
         int exitCode;
         try (Reporter reporter = outputOptions.json()
                         ? new JsonReporter(context, skep.advice())
@@ -109,7 +101,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                                 outputOptions.compactWarnings(),
                                 outputOptions.plainProgress(),
                                 skep.advice());
-                CommandSession session = new CommandSession(skep, options, reporter)) {
+                CommandSession session = new CommandSession(skep, options.planning(), outputOptions, reporter)) {
             try {
                 session.planner.readPrices();
                 exitCode = action.run(session).number();
@@ -159,6 +151,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     public PlanningOptions options() {
         return options;
+    }
+
+    public OutputOptions output() {
+        return output;
     }
 
     /** Loads the topology in the working directory without reporting anything. */
@@ -351,6 +347,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 options.lock().timeout(),
                 skep.context().redactor(),
                 skep.providers());
+    }
+
+    /** Creates the context for an operation whose progress the reporter shows. */
+    public OperationContext operationContext(ValueResolver resolver) {
+        return operationContext(resolver, reporter.display());
     }
 
     private static boolean isAboutProviderConfiguration(Event event) {

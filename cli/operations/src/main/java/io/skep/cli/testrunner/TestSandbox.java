@@ -5,8 +5,8 @@ import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.cli.simulation.TransientFaults;
 import io.skep.plans.backends.local.LocalStateStore;
-import io.skep.plans.core.model.CredentialStore;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.secret.CredentialStore;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
@@ -35,9 +35,6 @@ import java.util.function.Function;
  * <p>Runs are deterministic: simulated time advances only during waits, and only one operation executes at a time.
  */
 final class TestSandbox implements AutoCloseable {
-
-    private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
-    private static final Duration INDEFINITELY = Duration.ofDays(36_500);
 
     private final String testFileName;
     private final Path directory;
@@ -131,22 +128,8 @@ final class TestSandbox implements AutoCloseable {
         return fleet.nameOf(host.startsWith("module.") ? host : "host." + host);
     }
 
-    void destroyHost(String host) throws InterruptedException {
-        fleet.vanish(resolveHostName(host).orElseThrow());
-    }
-
-    void reboot(String host) {
-        fleet.reboot(resolveHostName(host).orElseThrow(), REBOOT_DURATION);
-    }
-
-    /** Makes a host unreachable until {@link #clearFaults} is called. */
-    void disconnect(String host) {
-        fleet.cut(resolveHostName(host).orElseThrow(), INDEFINITELY);
-    }
-
-    /** Fills a host's disk until {@link #clearFaults} is called. */
-    void fillDisk(String host) {
-        fleet.fillDisk(resolveHostName(host).orElseThrow(), true);
+    SimulatedFleet fleet() {
+        return fleet;
     }
 
     void advanceClock(Duration duration) throws InterruptedException {

@@ -14,7 +14,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.List;

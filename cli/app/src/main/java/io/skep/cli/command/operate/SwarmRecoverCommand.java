@@ -13,10 +13,10 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
+import io.skep.swarm.cluster.recovery.InterruptedRecovery;
+import io.skep.swarm.cluster.recovery.SurvivingManagers;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.recovery.InterruptedRecovery;
-import io.skep.swarm.recovery.SurvivingManagers;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -99,16 +99,16 @@ public final class SwarmRecoverCommand extends TopologyCommand {
 
     private ExitCode execute(CommandRun run, AppliedCluster cluster, Address survivor) throws InterruptedException {
         Approval approval = disaster
-                ? DisasterApproval.declared(run, options.output(), autoApprove, RECOVER)
+                ? DisasterApproval.declared(run, autoApprove, RECOVER)
                 : DisasterApproval.undeclared(
                         run, NextStep.manual("Make sure that the other managers are permanently lost."), RECOVER);
-        Optional<ExitCode> failure = run.execute(
-                cluster, RecoveryChoice.recover(cluster.state(), survivor, run.timestamp()), approval, RECOVER);
-        if (failure.isEmpty()) {
-            run.print("\nThe swarm now runs with one manager. To restore the other managers, run `"
-                    + skep().invocation() + " apply`.");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        return run.complete(
+                cluster,
+                RecoveryChoice.recover(cluster.state(), survivor, run.timestamp()),
+                approval,
+                RECOVER,
+                () -> "The swarm now runs with one manager. To restore the other managers, run `" + skep().invocation()
+                        + " apply`.");
     }
 
     private static String describeRecovery(LeaderlessSwarm leaderless, SurvivingManagers survivors) {

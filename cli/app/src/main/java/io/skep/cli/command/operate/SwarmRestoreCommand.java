@@ -12,10 +12,10 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.recovery.BackupFile;
-import io.skep.swarm.recovery.BackupMetadata;
-import io.skep.swarm.recovery.RaftCommands;
-import io.skep.swarm.recovery.RestoreTarget;
+import io.skep.swarm.cluster.recovery.BackupFile;
+import io.skep.swarm.cluster.recovery.BackupMetadata;
+import io.skep.swarm.cluster.recovery.RaftCommands;
+import io.skep.swarm.cluster.recovery.RestoreTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public final class SwarmRestoreCommand extends TopologyCommand {
         NextStep resume = NextStep.skep(
                 "swarm restore", preflight.addTo(List.of(String.valueOf(file), "-host=" + host, "-disaster")));
         Approval approval = disaster
-                ? DisasterApproval.declared(run, options.output(), autoApprove, resume)
+                ? DisasterApproval.declared(run, autoApprove, resume)
                 : DisasterApproval.undeclared(run, resume);
         Optional<ExitCode> failure = run.execute(
                 cluster,

@@ -21,7 +21,8 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
@@ -32,11 +33,10 @@ import io.skep.plans.schedule.SnapshotListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -60,10 +60,7 @@ public final class VolumeCommand extends CommandGroup {
             description = "List declared volumes with their hosts, sizes, backups and old copies.",
             footer = "  skep volume list")
     @UsesFlags(SessionFlags.PARALLELISM)
-    static final class ListVolumes implements Callable<Integer> {
-        @Mixin
-        private final SessionOptions options = new SessionOptions();
-
+    static final class ListVolumes extends TopologyCommand {
         @Override
         public Integer call() throws Exception {
             return options.run(session -> session.withoutNeedingVariables((_, loaded) -> {
@@ -78,29 +75,17 @@ public final class VolumeCommand extends CommandGroup {
                             volume -> VolumeUsage.measure(context, volume));
                     old = OldCopies.read(context);
                 }
-                return print(
-                        options,
-                        options.output().json()
-                                ? VolumesView.listJson(volumes, old)
-                                : view(options).list(volumes, old));
+                VolumesView view = new VolumesView(skep().context().clock().now());
+                out().println(options.output().json() ? VolumesView.listJson(volumes, old) : view.list(volumes, old));
+                return ExitCode.SUCCESS;
             }));
         }
-    }
-
-    private static ExitCode print(SessionOptions options, String text) {
-        options.skep().context().out().println(text);
-        return ExitCode.SUCCESS;
-    }
-
-    private static VolumesView view(SessionOptions options) {
-        return new VolumesView(options.skep().context().clock().now());
     }
 
     /** Refreshes for a subcommand that changes nothing, and so takes no lock. */
     private static ReadContext refresh(CommandSession session, LoadedTopology loaded, State state)
             throws InterruptedException {
-        return new RefreshOperation(session.operationContext(
-                        loaded.resolver(), session.reporter().display()))
+        return new RefreshOperation(session.operationContext(loaded.resolver()))
                 .run(state)
                 .context();
     }
@@ -119,6 +104,30 @@ public final class VolumeCommand extends CommandGroup {
         VolumeBackups backups(CommandRun run, AppliedCluster cluster) throws InterruptedException {
             return VolumeBackups.of(cluster.view(), cluster.state(), run.topology(), name);
         }
+
+        /**
+         * Runs the one step of a subcommand that asks nothing.
+         *
+         * @param step makes the step, given the run's timestamp
+         * @param lastLine the format of the line that reports success, for the volume's name
+         */
+        int runStep(BiFunction<VolumeBackups, String, Step> step, String lastLine) throws Exception {
+            return CommandRun.run(
+                    options,
+                    /* mayAsk= */ false,
+                    run -> {
+                        AppliedCluster cluster = run.refresh();
+                        VolumeBackups backups = backups(run, cluster);
+                        ChosenSteps steps = ChosenSteps.inOrder(List.of(step.apply(backups, run.timestamp())));
+                        NextStep again = NextStep.skep("volume", spec.name(), name);
+                        return run.complete(
+                                cluster,
+                                steps,
+                                Approval.NONE,
+                                again,
+                                () -> lastLine.formatted(backups.volume().name()));
+                    });
+        }
     }
 
     @Command(
@@ -132,19 +141,7 @@ public final class VolumeCommand extends CommandGroup {
     static final class BackUpVolume extends OnVolume {
         @Override
         public Integer call() throws Exception {
-            return CommandRun.run(options, /* mayAsk= */ false, this::backUp);
-        }
-
-        private ExitCode backUp(CommandRun run) throws InterruptedException {
-            AppliedCluster cluster = run.refresh();
-            VolumeBackups backups = backups(run, cluster);
-            ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.backUp(run.timestamp())));
-            Optional<ExitCode> failure =
-                    run.execute(cluster, steps, Approval.NONE, NextStep.skep("volume", "backup", name));
-            if (failure.isEmpty()) {
-                run.print("\nBacked up volume " + backups.volume().name() + ".");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+            return runStep(VolumeBackups::backUp, "Backed up volume %s.");
         }
     }
 
@@ -159,19 +156,7 @@ public final class VolumeCommand extends CommandGroup {
     static final class DrillVolume extends OnVolume {
         @Override
         public Integer call() throws Exception {
-            return CommandRun.run(options, /* mayAsk= */ false, this::drill);
-        }
-
-        private ExitCode drill(CommandRun run) throws InterruptedException {
-            AppliedCluster cluster = run.refresh();
-            VolumeBackups backups = backups(run, cluster);
-            ChosenSteps steps = ChosenSteps.inOrder(List.of(backups.drill(run.timestamp())));
-            Optional<ExitCode> failure =
-                    run.execute(cluster, steps, Approval.NONE, NextStep.skep("volume", "drill", name));
-            if (failure.isEmpty()) {
-                run.print("\nThe newest snapshot of volume " + backups.volume().name() + " passed its drill.");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+            return runStep(VolumeBackups::drill, "The newest snapshot of volume %s passed its drill.");
         }
     }
 
@@ -203,11 +188,12 @@ public final class VolumeCommand extends CommandGroup {
             VolumeBackups backups = VolumeBackups.of(context, state, topology, name);
             SnapshotListing listing = backups.snapshots(secrets(options, loaded.resolver(), context));
             List<SnapshotListing.Other> others = backups.possiblyRenamed(listing);
-            return print(
-                    options,
-                    options.output().json()
-                            ? VolumesView.snapshotsJson(listing.own(), others)
-                            : view(options).snapshots(listing.own(), others, all));
+            VolumesView view = new VolumesView(skep().context().clock().now());
+            out().println(
+                            options.output().json()
+                                    ? VolumesView.snapshotsJson(listing.own(), others)
+                                    : view.snapshots(listing.own(), others, all));
+            return ExitCode.SUCCESS;
         }
     }
 
@@ -219,11 +205,7 @@ public final class VolumeCommand extends CommandGroup {
             },
             footer = "  skep volume erase db.old-20270105-031500")
     @UsesFlags({SessionFlags.PARALLELISM, SessionFlags.LOCKING, SessionFlags.INPUT, SessionFlags.IMPACT})
-    static final class EraseCopies implements Callable<Integer> {
-
-        @Mixin
-        private final SessionOptions options = new SessionOptions();
-
+    static final class EraseCopies extends TopologyCommand {
         @Parameters(
                 paramLabel = "COPY",
                 arity = "1..*",
@@ -257,17 +239,14 @@ public final class VolumeCommand extends CommandGroup {
                     .collect(Collectors.joining()));
 
             String question = erasures.size() == 1 ? "Erase this copy?" : "Erase these copies?";
-            Optional<ExitCode> failure = run.execute(
+            return run.complete(
                     cluster,
                     ChosenSteps.inOrder(erasures.stream()
                             .flatMap(erasure -> erasure.steps().stream())
                             .toList()),
-                    autoApprove ? Approval.NONE : approval(options, run, "erasure", question, again),
-                    NextStep.skep("volume", "list"));
-            if (failure.isEmpty()) {
-                run.print("\nErased " + String.join(", ", names) + ".");
-            }
-            return failure.orElse(ExitCode.SUCCESS);
+                    approval(run, autoApprove, "erasure", question, again),
+                    NextStep.skep("volume", "list"),
+                    () -> "Erased " + String.join(", ", names) + ".");
         }
     }
 
@@ -277,11 +256,14 @@ public final class VolumeCommand extends CommandGroup {
      * @param action a noun for the message, such as {@code erasure}
      * @param again the current command, which is suggested with {@code -auto-approve}
      */
-    static Approval approval(SessionOptions options, CommandRun run, String action, String question, NextStep again) {
+    static Approval approval(CommandRun run, boolean autoApprove, String action, String question, NextStep again) {
+        if (autoApprove) {
+            return Approval.NONE;
+        }
         return _ -> {
             ConfirmationPrompt prompt =
-                    ConfirmationPrompt.requiringYes(options.skep().context(), "\n" + question);
-            if (options.output().canPrompt()) {
+                    ConfirmationPrompt.requiringYes(run.session().skep().context(), "\n" + question);
+            if (run.session().output().canPrompt()) {
                 return prompt.ask(run.commandLine(again) + " -auto-approve");
             }
             run.warn(List.of(Diagnostic.error("Refused", "The " + action + " was not approved, so nothing was changed.")

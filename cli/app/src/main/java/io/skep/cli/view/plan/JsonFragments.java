@@ -41,7 +41,7 @@ public final class JsonFragments {
     }
 
     /** Returns the {@code actions} list of a change for the plan document. */
-    static List<String> actions(Change change) {
+    public static List<String> actions(Change change) {
         return switch (change) {
             case Change.NoOp _ -> List.of("no-op");
             case Change.Create create -> List.of(action(create));
@@ -56,18 +56,14 @@ public final class JsonFragments {
 
     /** Adds to an object the keys that say what a plan could not see, and what it leaves out. */
     public static JsonWriter.Fields withOmissions(JsonWriter.Fields fields, Omissions omissions) {
-        return fields.with("silent_hosts", texts(omissions.silentHosts()))
+        return fields.with("silent_hosts", omissions.silentHosts())
                 .withEach(
                         "deferred_changes",
                         omissions.deferred(),
                         deferral -> omitted(deferral.change())
                                 .with("reason", deferral.reason())
-                                .with("waits_for", texts(deferral.waitsFor()))
-                                .with(
-                                        "holds_back",
-                                        texts(omissions.heldBackBy(deferral).stream()
-                                                .map(Deferral::address)
-                                                .toList())))
+                                .with("waits_for", deferral.waitsFor())
+                                .withEach("holds_back", omissions.heldBackBy(deferral), Deferral::address))
                 .withEach("unselected_changes", omissions.unselected(), JsonFragments::omitted);
     }
 
@@ -76,10 +72,6 @@ public final class JsonFragments {
                 .with("address", change.address().toString())
                 .with("action", change.action().name().toLowerCase(Locale.ROOT))
                 .with("attributes", change.fields());
-    }
-
-    private static List<String> texts(List<Address> addresses) {
-        return addresses.stream().map(Address::toString).toList();
     }
 
     public static JsonWriter.Fields resource(Address address) {
@@ -95,7 +87,7 @@ public final class JsonFragments {
     }
 
     /** Returns the instance key: a string for {@code for_each}, a number for {@code count}, and otherwise null. */
-    static @Nullable Object key(Address address) {
+    public static @Nullable Object key(Address address) {
         Optional<String> key = address.key();
         if (key.isEmpty()) {
             return null;
@@ -107,7 +99,7 @@ public final class JsonFragments {
     }
 
     /** Returns the values before a change, or {@code Value.NOTHING} if the change shows none. */
-    static Value before(Change change) {
+    public static Value before(Change change) {
         return switch (change) {
             case Change.NoOp _, Change.Create _, Change.Forget _ -> Value.NOTHING;
             case Change.Update update -> update.before();
@@ -117,7 +109,7 @@ public final class JsonFragments {
         };
     }
 
-    static Value after(Change change) {
+    public static Value after(Change change) {
         return change.valuesAfter().map(Value.class::cast).orElse(Value.NOTHING);
     }
 
@@ -143,7 +135,7 @@ public final class JsonFragments {
         };
     }
 
-    static List<String> replacePaths(List<Difference> differences) {
+    public static List<String> replacePaths(List<Difference> differences) {
         return differences.stream()
                 .filter(Difference::forcesReplacement)
                 .map(Difference::path)

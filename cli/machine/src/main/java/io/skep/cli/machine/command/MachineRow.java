@@ -3,9 +3,9 @@ package io.skep.cli.machine.command;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.LegacySwarmOptions;
 import io.skep.cli.machine.host.MachineReader;
-import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.machine.Plugin.MachineState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,36 +32,17 @@ record MachineRow(
 
     /** Returns the row for a machine whose config cannot be loaded. */
     static MachineRow unreadable(String name, String error) {
-        return new MachineRow(
-                name,
-                false,
-                false,
-                "not found",
-                MachineState.ERROR,
-                "",
-                null,
-                "",
-                null,
-                error.replace("\n", ""),
-                "",
-                Duration.ZERO);
+        return withoutAnswer(name, "not found", MachineState.ERROR, error.replace("\n", ""), Duration.ZERO);
     }
 
     /** Returns the row for a machine that did not respond in time. */
     static MachineRow timedOut(MachineConfig machine, Duration timeout) {
-        return new MachineRow(
-                machine.name(),
-                false,
-                false,
-                machine.driverName(),
-                MachineState.TIMEOUT,
-                "",
-                null,
-                "",
-                null,
-                "",
-                "",
-                timeout);
+        return withoutAnswer(machine.name(), machine.driverName(), MachineState.TIMEOUT, /* error= */ "", timeout);
+    }
+
+    private static MachineRow withoutAnswer(
+            String name, String driver, MachineState state, String error, Duration time) {
+        return new MachineRow(name, false, false, driver, state, "", null, "", null, error, "", time);
     }
 
     /** Queries the machine and returns its row. */

@@ -12,7 +12,6 @@ import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.MachineLifecycle;
-import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.simulation.FakeSshd;
@@ -21,6 +20,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin.MachineState;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
@@ -69,7 +69,7 @@ class MachineLifecycleTest {
         invocation = new MachineInvocation(
                 "docker-machine",
                 globals,
-                new MachineCreateCommand(),
+                MachineCommands.CREATE,
                 globals,
                 List.of(),
                 context,
