@@ -64,8 +64,9 @@ final class CopyAdapter {
             }
             copy.put(address, new Resource(address, spec, dependencies, resource.location()));
         });
-        copy.replaceAll((_, resource) -> resource.withDependencies(
-                resource.dependencies().stream().filter(copy::containsKey).toList()));
+        copy.replaceAll((_, resource) -> resource.withDependencies(resource.dependencies().stream()
+                .filter(dependency -> copy.containsKey(dependency))
+                .toList()));
         return copy;
     }
 

@@ -372,7 +372,7 @@ public record EngineSpec(
     }
 
     private static Entries without(Entries all, Entries kept) {
-        return Parts.withoutKeys(all, kept.entries()::containsKey);
+        return Parts.withoutKeys(all, name -> kept.entries().containsKey(name));
     }
 
     /**
