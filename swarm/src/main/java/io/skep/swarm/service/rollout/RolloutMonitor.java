@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ final class RolloutMonitor {
     private static final Duration SCHEDULING_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration MIN_POLL_DELAY = Duration.ofMillis(250);
     private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
-    private static final int MAX_FAILURES = 3;
+
     private static final int MAX_REASONS = 5;
 
     private final String service;
@@ -53,29 +52,28 @@ final class RolloutMonitor {
 
     /** The last status seen for each task, by task ID. A progress message is sent only when it changes. */
     private final Map<String, String> states = new HashMap<>();
-    /** The IDs of the failed tasks, by cause. A cause combines a slot, a state and an error. */
-    private final TreeMap<String, Set<String>> failedTasksByCause = new TreeMap<>();
-    /** The message of the latest failure, by cause. */
-    private final Map<String, String> failureMessages = new HashMap<>();
-    /** The causes that only tasks of the previous release had. They show after a rollback, and did not cause it. */
-    private final Set<String> causesOfPreviousRelease = new HashSet<>();
-    /** When each task that has no node was first seen, by the task's name and scheduling error. */
+
+    private final FailedTasks failedTasks = new FailedTasks();
+
+    /** When each task that no node can run was first seen, by {@link #describeUnschedulable}. */
     private final TreeMap<String, Instant> unschedulableSince = new TreeMap<>();
     /** When each task was first seen assigned to a node that had not begun to prepare it, by task ID. */
     private final Map<String, Instant> awaitingNodeSince = new HashMap<>();
     /** Describes the tasks that have waited for their node for longer than the scheduling timeout. */
     private List<String> stalledTasks = List.of();
-    /** The running tasks that are being watched for the stability period. Any change of the set restarts the period. */
-    private Set<String> stableTaskIds = Set.of();
-
-    /** The tasks that were still starting when the swarm had rolled back. */
-    private Set<String> rolledBackTaskIds = Set.of();
-
-    private Instant stableSince = Instant.MIN;
-    /** When the number of ready tasks last reached a new maximum. The progress timeout counts from here. */
-    private Instant lastProgress;
 
     private Duration stabilityPeriod = STABILITY_PERIOD;
+    /** The running tasks that are being watched for the stability period. Any change of the set restarts the period. */
+    private Set<String> stableTaskIds = Set.of();
+    /** When the stability period began. Empty until the service first has enough tasks. */
+    private Optional<Instant> stableSince = Optional.empty();
+
+    /** The tasks that were still starting when the swarm reported its rollback as completed. */
+    private Set<String> rolledBackTaskIds = Set.of();
+
+    /** The progress timeout counts from here. Progress means that more tasks are ready than ever before. */
+    private Instant lastProgress;
+
     private long maxReadyCount = -1;
     private boolean allTasksRun;
 
@@ -121,7 +119,26 @@ final class RolloutMonitor {
     /** Evaluates the next snapshot, taken at {@code now}. */
     RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
         snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));
+        updateWaitingTasks(snapshot, now);
         allTasksRun = hasEnoughTasks(snapshot);
+        String state = snapshot.updateState();
+        if (state.equals("rollback_completed")) {
+            return awaitPreviousRelease(snapshot, now);
+        }
+        // A paused update stays "paused" even if its tasks start later, so it fails only if tasks are missing.
+        if (state.equals("rollback_paused") || (state.equals("paused") && !allTasksRun)) {
+            return updateFailure(snapshot, "paused");
+        }
+        if (readyCount(snapshot) > maxReadyCount) {
+            maxReadyCount = readyCount(snapshot);
+            lastProgress = now;
+        }
+        boolean updating = state.equals("updating") || state.equals("rollback_started");
+        return updating ? checkProgress(snapshot, now) : checkStability(snapshot, now);
+    }
+
+    /** Finds the stalled tasks, and forgets the unschedulable tasks that no longer wait for the same reason. */
+    private void updateWaitingTasks(RolloutSnapshot snapshot, Instant now) {
         stalledTasks = snapshot.tasks().stream()
                 .filter(SwarmTask::awaitsItsNode)
                 .filter(task -> now.isAfter(
@@ -129,32 +146,11 @@ final class RolloutMonitor {
                 .map(task -> describeTask(snapshot, task) + ": " + task.state())
                 .sorted()
                 .toList();
-        unschedulableSince
-                .keySet()
-                .retainAll(snapshot.tasks().stream()
-                        .filter(SwarmTask::isUnschedulable)
-                        .map(task -> describeTask(snapshot, task) + ": " + task.error())
-                        .collect(Collectors.toSet()));
-        if (snapshot.updateState().equals("rollback_completed") && isStartingPreviousRelease(snapshot, now)) {
-            return new RolloutStatus.InProgress();
-        }
-        return switch (snapshot.updateState()) {
-            // A paused update stays "paused" even if its tasks start later, so it fails only if tasks are missing.
-            case "paused" ->
-                hasEnoughTasks(snapshot)
-                        ? checkStability(snapshot, now)
-                        : failure(
-                                snapshot,
-                                "paused",
-                                "the update ended in state paused (" + snapshot.updateMessage() + ")");
-            case "rollback_paused", "rollback_completed" ->
-                failure(
-                        snapshot,
-                        snapshot.updateState().equals("rollback_paused") ? "paused" : "rolled-back",
-                        "the update ended in state " + snapshot.updateState() + " (" + snapshot.updateMessage() + ")");
-            case "updating", "rollback_started" -> checkProgress(snapshot, now);
-            default -> checkStability(snapshot, now);
-        };
+        Set<String> unschedulable = snapshot.tasks().stream()
+                .filter(SwarmTask::isUnschedulable)
+                .map(task -> describeUnschedulable(snapshot, task))
+                .collect(Collectors.toSet());
+        unschedulableSince.keySet().retainAll(unschedulable);
     }
 
     /**
@@ -162,11 +158,11 @@ final class RolloutMonitor {
      * anyway may fail again.
      */
     Optional<String> crashWarning() {
-        long count = failedTasksByCause.values().stream().mapToLong(Set::size).sum();
+        long count = failedTasks.count();
         return count == 0
                 ? Optional.empty()
                 : Optional.of("service " + service + " converged, but " + Wording.count(count, "new task")
-                        + " failed during the rollout (" + failureMessages.get(failedTasksByCause.firstKey())
+                        + " failed during the rollout (" + failedTasks.example()
                         + "). Run: skep logs " + service);
     }
 
@@ -179,21 +175,23 @@ final class RolloutMonitor {
     }
 
     /**
-     * Swarm may call a rollback completed before its tasks run. They get one attempt, so that the failure tells truly whether the
-     * previous release serves.
+     * Fails a rollout that was rolled back, but first waits for the previous release. Swarm may report a rollback as
+     * completed while its tasks are still starting, and the failure message should say how many of them run. Only those
+     * tasks are awaited: if one fails, its replacement is not.
      */
-    private boolean isStartingPreviousRelease(RolloutSnapshot snapshot, Instant now) {
+    private RolloutStatus awaitPreviousRelease(RolloutSnapshot snapshot, Instant now) {
         Set<String> starting = snapshot.tasks().stream()
                 .filter(task -> task.isAboutToStart() || isStarting(task))
                 .map(SwarmTask::id)
                 .collect(Collectors.toSet());
         if (rolledBackTaskIds.isEmpty()) {
+            // The wait begins, with a progress timeout of its own.
             rolledBackTaskIds = starting;
             lastProgress = now;
         }
-        return !Collections.disjoint(starting, rolledBackTaskIds)
-                && stalledTasks.isEmpty()
-                && !now.isAfter(lastProgress.plus(progressTimeout));
+        boolean stillStarting = !Collections.disjoint(starting, rolledBackTaskIds);
+        boolean timedOut = hasStalledTask() || now.isAfter(lastProgress.plus(progressTimeout));
+        return stillStarting && !timedOut ? new RolloutStatus.InProgress() : updateFailure(snapshot, "rolled-back");
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
@@ -203,22 +201,18 @@ final class RolloutMonitor {
             return checkProgress(snapshot, now);
         }
         Set<String> ids = running.stream().map(SwarmTask::id).collect(Collectors.toSet());
-        if (!ids.equals(stableTaskIds) || stableSince.equals(Instant.MIN)) {
+        if (stableSince.isEmpty() || !ids.equals(stableTaskIds)) {
             stableTaskIds = ids;
-            stableSince = now;
-        }
-        if (readyCount(snapshot) > maxReadyCount) {
-            maxReadyCount = readyCount(snapshot);
-            lastProgress = now;
+            stableSince = Optional.of(now);
         }
         boolean done = job
                 || (snapshot.desiredCount() == 0 && snapshot.tasks().isEmpty())
                 || snapshot.updateState().equals("completed");
-        boolean stable = !now.isBefore(stableSince.plus(stabilityPeriod));
+        boolean stable = !remainingStabilityPeriod(now).isPositive();
         if (done || stable) {
             return new RolloutStatus.Converged();
         }
-        boolean flapping = hasRepeatedFailures()
+        boolean flapping = failedTasks.keepFailing()
                 || now.isAfter(lastProgress.plus(progressTimeout).plus(stabilityPeriod));
         return flapping
                 ? failure(
@@ -226,6 +220,10 @@ final class RolloutMonitor {
                         defaultOutcome(),
                         "its tasks do not stay running for " + Durations.format(stabilityPeriod.toNanos()))
                 : new RolloutStatus.InProgress();
+    }
+
+    private Duration remainingStabilityPeriod(Instant now) {
+        return Duration.between(now, stableSince.orElse(now).plus(stabilityPeriod));
     }
 
     private boolean hasEnoughTasks(RolloutSnapshot snapshot) {
@@ -240,23 +238,18 @@ final class RolloutMonitor {
     }
 
     private RolloutStatus checkProgress(RolloutSnapshot snapshot, Instant now) {
-        if (readyCount(snapshot) > maxReadyCount) {
-            maxReadyCount = readyCount(snapshot);
-            lastProgress = now;
-        }
         if (job && new JobRun(snapshot.tasks(), global).hasFailed()) {
             return failure(snapshot, defaultOutcome(), "its restart policy allows no further attempt");
         }
-        boolean stuck = hasRepeatedFailures()
+        boolean stuck = failedTasks.keepFailing()
                 || (neverRestarts
-                        && !failedTasksByCause.isEmpty()
+                        && failedTasks.count() > 0
                         && snapshot.runningTasks().isEmpty());
-        boolean unschedulable =
-                unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)));
-        if (stuck || unschedulable) {
-            return stuck
-                    ? failure(snapshot, defaultOutcome(), "the same task keeps failing")
-                    : failure(snapshot, "no-node", "no node can run its tasks");
+        if (stuck) {
+            return failure(snapshot, defaultOutcome(), "the same task keeps failing");
+        }
+        if (unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)))) {
+            return failure(snapshot, "no-node", "no node can run its tasks");
         }
         return now.isAfter(lastProgress.plus(progressTimeout))
                 ? failure(
@@ -264,10 +257,6 @@ final class RolloutMonitor {
                         defaultOutcome(),
                         "it made no progress for " + Durations.format(progressTimeout.toNanos()))
                 : new RolloutStatus.InProgress();
-    }
-
-    private boolean hasRepeatedFailures() {
-        return failedTasksByCause.values().stream().anyMatch(tasks -> tasks.size() >= MAX_FAILURES);
     }
 
     private void recordTask(RolloutSnapshot snapshot, SwarmTask task, Instant now) {
@@ -281,19 +270,15 @@ final class RolloutMonitor {
             progressListener.accept(taskName + " " + status);
         }
         if (task.hasFailed()) {
-            // Group failures by slot and error, without the node or any IDs. A slot may move to another node, and IDs
-            // would make every failure look different.
-            String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
-            String key = slotOf(task) + ": " + task.state() + ": " + reason;
-            if (snapshot.updateState().startsWith("rollback") && !failedTasksByCause.containsKey(key)) {
-                causesOfPreviousRelease.add(key);
-            }
-            failedTasksByCause.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
-            failureMessages.put(key, taskName + ": " + task.state() + ": " + task.error());
+            failedTasks.add(task, slotOf(task), taskName, snapshot.updateState().startsWith("rollback"));
         }
         if (task.isUnschedulable()) {
-            unschedulableSince.putIfAbsent(taskName + ": " + task.error(), now);
+            unschedulableSince.putIfAbsent(describeUnschedulable(snapshot, task), now);
         }
+    }
+
+    private String describeUnschedulable(RolloutSnapshot snapshot, SwarmTask task) {
+        return describeTask(snapshot, task) + ": " + task.error();
     }
 
     private static boolean isStarting(SwarmTask task) {
@@ -315,15 +300,14 @@ final class RolloutMonitor {
         return job ? "job-failed" : "not-converged";
     }
 
+    private RolloutStatus updateFailure(RolloutSnapshot snapshot, String outcome) {
+        String cause = "the update ended in state " + snapshot.updateState() + " (" + snapshot.updateMessage() + ")";
+        return failure(snapshot, outcome, cause);
+    }
+
     private RolloutStatus failure(RolloutSnapshot snapshot, String outcome, String cause) {
         List<String> reasons = new ArrayList<>(stalledTasks);
-        failedTasksByCause.forEach((key, tasks) -> {
-            if (outcome.equals("rolled-back") && causesOfPreviousRelease.contains(key)) {
-                return;
-            }
-            String times = tasks.size() > 1 ? " (" + tasks.size() + " times)" : "";
-            reasons.add(failureMessages.getOrDefault(key, key) + times);
-        });
+        reasons.addAll(failedTasks.describe(/* onlyBeforeRollback= */ outcome.equals("rolled-back")));
         reasons.addAll(unschedulableSince.keySet());
         if (reasons.isEmpty()) {
             TreeSet<String> states = new TreeSet<>();
@@ -353,7 +337,7 @@ final class RolloutMonitor {
      */
     Duration pollDelay(Instant now) {
         if (!stableTaskIds.isEmpty()) {
-            Duration remaining = Duration.between(now, stableSince.plus(stabilityPeriod));
+            Duration remaining = remainingStabilityPeriod(now);
             return remaining.isPositive() && remaining.compareTo(MAX_POLL_DELAY) < 0 ? remaining : MAX_POLL_DELAY;
         }
         if (allTasksRun) {
