@@ -44,57 +44,79 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
             "true");
 
     /**
-     * Creates the bridge, unless the engine's own would fit. A bridge that exists stays, unless an earlier swarm has left
-     * it behind and it hides a network.
+     * Creates the bridge if the engine would give it a wrong MTU or subnet. An existing bridge is replaced only if it
+     * <em>hides</em> a range: its subnet overlaps addresses that the host must reach, so their traffic goes to the bridge.
      *
-     * @param address the host's address for overlay traffic. Tasks reach the nodes' neighbors on its link
-     * @param overlayRanges what the swarm's overlay networks have or will get
+     * @param address the host's address for overlay traffic. The bridge's MTU must also fit the link of this address
+     * @param overlayRanges the ranges that the swarm's overlay networks have or will get
      */
     public void fit(String address, List<Cidr> overlayRanges) throws RemoteException, InterruptedException {
         int mtu = Math.min(host.outboundMtu(), host.mtuAt(address));
         BridgeRanges ranges = BridgeRanges.of(host, context);
-        Optional<Cidr> hidden = host.subnetsOn(NAME).stream()
+        Optional<Cidr> hiddenRange = host.subnetsOn(NAME).stream()
                 .flatMap(subnet -> ranges.hiddenBy(subnet).stream())
                 .findFirst();
-        Optional<Cidr> conflict = hidden.or(() -> ranges.conflictWith(pools));
-        boolean poolsAreFull = pools.without(host.onLinkRanges()).isEmpty();
-        boolean needsSubnet = conflict.isPresent() || poolsAreFull;
-        if (mtu >= USUAL_MTU && !needsSubnet) {
+        Optional<String> subnetProblem = subnetProblem(ranges, hiddenRange);
+        if (subnetProblem.isEmpty() && mtu >= USUAL_MTU) {
             return;
         }
         Optional<SwarmNetwork> existing = SwarmNetwork.local(engine, NAME);
-        if (existing.isPresent() && hidden.isEmpty()) {
-            return;
-        }
-        Optional<Cidr> subnet = needsSubnet ? freeSubnet(ranges, overlayRanges) : Optional.empty();
         if (existing.isPresent()) {
-            if (subnet.isEmpty() || !isLeftOver(existing.get())) {
-                context.warnNow(
-                        NETWORK_PROBLEM,
-                        "the existing " + NAME + " overlaps " + hidden.orElseThrow()
-                                + ", which the host cannot reach in full. `skep doctor` says how to move it");
-                return;
+            if (hiddenRange.isPresent()) {
+                replaceOrWarn(existing.get(), hiddenRange.get(), freeSubnet(ranges, overlayRanges), mtu);
             }
-            remove(existing.get());
-        } else if (needsSubnet && subnet.isEmpty()) {
-            context.warnNow(
-                    NETWORK_PROBLEM,
-                    "the host's routes and bridges leave no free subnet for " + NAME
-                            + ". Set other default-address-pools in the engine's options");
-        }
-        if (subnet.isPresent() || mtu < USUAL_MTU) {
-            create(subnet, mtu);
-        }
-        if (subnet.isPresent()) {
-            String reason = poolsAreFull && hidden.isEmpty()
-                    ? "the engine's address pools are used up"
-                    : "the host reaches " + conflict.orElseThrow();
-            context.note(reason + ", so " + NAME + " gets " + subnet.get()
-                    + (existing.isPresent() ? ". It replaces the unused one of an earlier swarm" : ""));
+        } else if (subnetProblem.isPresent()) {
+            createOrWarn(subnetProblem.get(), freeSubnet(ranges, overlayRanges), mtu);
+        } else {
+            create(/* subnet= */ Optional.empty(), mtu);
         }
     }
 
-    /** Leaves the engine's pools only if they have no room, because a node cannot run a task without this bridge. */
+    /** Returns why the engine cannot be left to choose the subnet, or empty if it can. */
+    private Optional<String> subnetProblem(BridgeRanges ranges, Optional<Cidr> hiddenRange) {
+        if (hiddenRange.isEmpty() && pools.without(host.onLinkRanges()).isEmpty()) {
+            return Optional.of("the engine's address pools are used up");
+        }
+        return hiddenRange.or(() -> ranges.conflictWith(pools)).map(range -> "the host reaches " + range);
+    }
+
+    /** Moves a bridge that hides a range to the free subnet, if there is one and an earlier swarm left the bridge behind. */
+    private void replaceOrWarn(SwarmNetwork bridge, Cidr hiddenRange, Optional<Cidr> freeSubnet, int mtu)
+            throws RemoteException, InterruptedException {
+        if (freeSubnet.isPresent() && isLeftOver(bridge)) {
+            remove(bridge);
+            create(freeSubnet, mtu);
+            context.note("the host reaches " + hiddenRange + ", so " + NAME + " gets " + freeSubnet.get()
+                    + ". It replaces the unused one of an earlier swarm");
+        } else {
+            context.warnNow(
+                    NETWORK_PROBLEM,
+                    "the existing " + NAME + " overlaps " + hiddenRange
+                            + ", which the host cannot reach in full. `skep doctor` says how to move it");
+        }
+    }
+
+    /** Creates the bridge in the free subnet. If there is none, the engine chooses the subnet, and only the MTU is fixed. */
+    private void createOrWarn(String subnetProblem, Optional<Cidr> freeSubnet, int mtu)
+            throws RemoteException, InterruptedException {
+        if (freeSubnet.isPresent()) {
+            create(freeSubnet, mtu);
+            context.note(subnetProblem + ", so " + NAME + " gets " + freeSubnet.get());
+            return;
+        }
+        context.warnNow(
+                NETWORK_PROBLEM,
+                "the host's routes and bridges leave no free subnet for " + NAME
+                        + ". Set other default-address-pools in the engine's options");
+        if (mtu < USUAL_MTU) {
+            create(/* subnet= */ Optional.empty(), mtu);
+        }
+    }
+
+    /**
+     * Returns a free subnet, preferably one that no overlay network uses. It comes from the engine's pools if they have
+     * room, and otherwise from a spare range, because a node cannot run a task without this bridge.
+     */
     private Optional<Cidr> freeSubnet(BridgeRanges ranges, List<Cidr> overlayRanges)
             throws RemoteException, InterruptedException {
         // A macvlan network has a subnet, but no route on the host.
@@ -106,8 +128,8 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
     }
 
     /**
-     * Returns whether nothing uses the bridge, and it has nothing that the engine would not have given it. {@code docker
-     * network create} sends an empty map of IPAM options, and the engine has none.
+     * Returns whether the bridge is unused, and was created by the engine and not by a user. {@code docker network create}
+     * sends an empty map of IPAM options and the engine sends none, so a bridge that has such a map is a user's.
      */
     private boolean isLeftOver(SwarmNetwork bridge) {
         JsonNode json = bridge.json();
