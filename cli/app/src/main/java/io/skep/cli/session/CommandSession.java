@@ -24,6 +24,7 @@ import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendStateStore;
@@ -162,7 +163,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public LoadedTopology readTopology() {
         LoadedTopology loaded = LoadedTopology.read(
                         skep, components, options.variables().inputs(skep.directory()))
-                .withValuesOf(() -> backend().store().salvage().state(), components);
+                .withValuesOf(this::readableState, components);
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
@@ -196,8 +197,9 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /**
      * Runs an action that plans the topology in the working directory. If the topology has errors, reports them and
-     * fails without running the action. The warnings of a valid topology are not reported here, because they are shown
-     * with the plan.
+     * fails without running the action. Warnings are not reported here, because they are shown with the plan.
+     *
+     * <p>A command that makes no plan uses one of the next three methods. Each tolerates more than the one before.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
         LoadedTopology loaded = readTopology();
@@ -205,53 +207,58 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /**
-     * Like {@link #withTopology}, for a command that only reads the cluster. If a provider is missing or hangs, the
-     * topology cannot be read, so the action gets a topology that is built from the state instead.
+     * Runs an action that needs a valid topology but makes no plan. "Current" means that the data sources are read now if
+     * the values in the state are not enough to evaluate the topology.
      */
+    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
+        return runWithoutPlan(readTopologyAndDataSources(), action);
+    }
+
+    /** Runs an action that only reads the cluster. If a provider is unusable, the topology is built from the state. */
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
-        LoadedTopology loaded = readCurrentTopology();
-        LoadedTopology usable = loaded.lacksProvider() ? fromState(loaded) : loaded;
-        return run(usable, usable.problemsWithoutPlan(), action);
+        LoadedTopology loaded = readTopologyAndDataSources();
+        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : loaded, action);
     }
 
     /**
-     * Like {@link #withTopologyOrState}, for a command that must work in an emergency. The state also stands in if
-     * variables are not set, unless skep needs them to reach the hosts.
+     * Runs an action that must work in an emergency. The topology is built from the state if a provider is unusable, or
+     * if variables are not set and skep can reach the hosts without them.
      */
     public ExitCode withoutNeedingVariables(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
-        LoadedTopology loaded = readCurrentTopology();
-        LoadedTopology usable = loaded.lacksProvider() || loaded.lacksOnlyValues() ? fromState(loaded) : loaded;
-        if (loaded.lacksOnlyValues()
-                && !store().load().map(usable::canReachHosts).orElse(false)) {
-            usable = loaded;
+        LoadedTopology loaded = readTopologyAndDataSources();
+        if (loaded.lacksOnlyValues()) {
+            LoadedTopology fallback = fromState(loaded);
+            boolean reachesHosts = store().load().map(fallback::canReachHosts).orElse(false);
+            return runWithoutPlan(reachesHosts ? fallback : loaded, action);
         }
-        return run(usable, usable.problemsWithoutPlan(), action);
+        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : loaded, action);
     }
 
+    /** Returns a topology that is built from the state, or {@code loaded} if there is no state. */
     private LoadedTopology fromState(LoadedTopology loaded) {
         return store().load()
                 .map(state -> loaded.withState(state, skep, options.variables().inputs(skep.directory())))
                 .orElse(loaded);
     }
 
-    /** Like {@link #withTopology}, for a command that works with the topology but does not plan it. */
-    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
-        LoadedTopology loaded = readCurrentTopology();
-        return run(loaded, loaded.problemsWithoutPlan(), action);
-    }
-
     /** Loads the topology. If the state's values are not enough to evaluate it, also reads its data sources. */
-    private LoadedTopology readCurrentTopology() throws InterruptedException {
+    private LoadedTopology readTopologyAndDataSources() throws InterruptedException {
         LoadedTopology stored = readTopology();
         LoadedTopology loaded = stored.withCurrentData(
-                () -> backend().store().salvage().state(),
-                components,
-                () -> operationContext(stored.resolver(), _ -> {}));
+                this::readableState, components, () -> operationContext(stored.resolver(), _ -> {}));
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
-
         return loaded;
+    }
+
+    /** Returns the state. If the state is damaged, returns what is still readable of it instead of failing. */
+    private Optional<State> readableState() {
+        return backend().store().salvage().state();
+    }
+
+    private ExitCode runWithoutPlan(LoadedTopology loaded, TopologyAction action) throws InterruptedException {
+        return run(loaded, loaded.problemsWithoutPlan(), action);
     }
 
     private ExitCode run(LoadedTopology loaded, List<Diagnostic> problems, TopologyAction action)
@@ -273,10 +280,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         if (backend().settings().name().declared()) {
             return topology;
         }
-        return backend()
-                .store()
-                .salvage()
-                .state()
+        return readableState()
                 .filter(state -> !state.resources().isEmpty())
                 .map(state -> topology.withName(state.topology()))
                 .orElse(topology);
