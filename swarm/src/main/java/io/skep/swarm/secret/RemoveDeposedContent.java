@@ -22,7 +22,7 @@ public record RemoveDeposedContent(Address address) implements ObjectStep, Step.
         Optional<String> currentId = ObjectOutputs.storedId(context, address);
         if (currentId.isEmpty()) {
             throw new RemoteException(
-                    "Cannot determine which " + address.kind() + " of " + address + " to keep", false);
+                    "Cannot determine which " + address.kind() + " of " + address + " to keep", /* retryable= */ false);
         }
         return RemoveContent.removeVersions(context, address, currentId);
     }

@@ -28,14 +28,14 @@ import java.util.function.Supplier;
  * The {@link io.skep.plans.apply.ApplyContext} of one running step. Every secret that it reveals to
  * the step is registered for redaction.
  *
- * @param revealed collects the secrets that steps were given, which are then redacted from the
+ * @param outputRedactor collects the secrets that steps were given, which are then redacted from the
  *     steps' outputs
  * @param plannedStepId the step's ID in the plan, which progress events carry
  * @param detachedId supplies {@link #stepId}, the separate ID for the step's detached commands
  */
 record StepContext(
         RefreshView view,
-        Redactor revealed,
+        Redactor outputRedactor,
         String plannedStepId,
         Step step,
         List<Effect> declaredEffects,
@@ -129,7 +129,7 @@ record StepContext(
     }
 
     private void register(Value secret) {
-        revealed.register(secret);
+        outputRedactor.register(secret);
         view.context().redactor().register(secret);
     }
 

@@ -50,11 +50,11 @@ final class StepRunner {
     private final Redactor redactor;
 
     /**
-     * Redacts a step's outputs before they are stored. Unlike {@link #redactor}, it knows only the
-     * secrets that steps were given. Any other secret could match an output only by chance, and
+     * Redacts a step's outputs before they are stored. It starts empty, and {@link StepContext} adds each secret that it
+     * reveals to a step. {@link #redactor} knows other secrets too, but those could match an output only by chance, and
      * redacting that match would corrupt the output.
      */
-    private final Redactor revealed;
+    private final Redactor outputRedactor;
 
     private final StoredJson json;
     private final StopSignal stopSignal;
@@ -98,7 +98,7 @@ final class StepRunner {
             LateCheck.Watch watch) {
         this.view = view;
         this.redactor = view.context().redactor();
-        this.revealed = redactor.withoutSecrets();
+        this.outputRedactor = redactor.withoutSecrets();
         this.conditions = conditions;
         this.journal = journal;
         this.journalEntries = journalEntries;
@@ -120,10 +120,10 @@ final class StepRunner {
             }
             begin(planned);
             Entries outputs = runWithRetries(planned);
-            // The outputs of a provider's resource are not redacted. Their secrets are already
-            // marked as sensitive, and a redaction placeholder would be passed on to the resources
-            // that use the output.
-            finish(planned, Deciding.hasObject(outputs) ? outputs : revealed.redact(outputs), start);
+            // A provider's secrets are already marked as sensitive, and a redaction placeholder would be passed on to
+            // the resources that use the output.
+            boolean isProviderResource = Deciding.hasObject(outputs);
+            finish(planned, isProviderResource ? outputs : outputRedactor.redact(outputs), start);
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
                 // The resource may have given a host a new address, as an Elastic IP does.
                 new BoundAddresses(view, journal).follow(planned.step().address());
@@ -175,7 +175,7 @@ final class StepRunner {
     private Entries runWithRetries(PlannedStep planned) throws RemoteException, InterruptedException {
         StepContext context = new StepContext(
                 view,
-                revealed,
+                outputRedactor,
                 planned.id(),
                 planned.step(),
                 planned.effects(),
@@ -293,6 +293,7 @@ final class StepRunner {
         long pendingSerial = journal.resourceState(planned.step().address())
                 .map(ResourceState::pendingSerial)
                 .orElse(0L);
+        // As in the plan's step IDs, "note" names a step that no resource type registers, such as a StateOnlyStep.
         String stepType = view.context().types().nameOf(planned.step()).orElse("note");
         String identity = pendingSerial + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
         String digest = Sha256.hex(identity).substring(0, ID_LENGTH);

@@ -27,6 +27,7 @@ public interface Deciding {
      */
     String MOVED_FROM = "$moved_from";
 
+    /** Returns whether the outputs hold a provider's {@link #OBJECT}, which only those of a provider's resource do. */
     static boolean hasObject(Entries outputs) {
         return !(outputs.get(OBJECT) instanceof Nothing);
     }

@@ -20,8 +20,8 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
- * The context of a plan that was saved without effects or forecasts, from which they are computed when it is read. Such a
- * file holds its specs and changes, and neither the state nor the surveys.
+ * The context of a plan file in an early format, which stores no effects or forecasts. They are computed from this
+ * context when the file is read. Such a file holds its specs and changes, and neither the state nor the surveys.
  */
 public record EarlyPlanContext(PlanIndex index) implements PlanContext {
 

@@ -121,6 +121,7 @@ public final class SshLink implements AutoCloseable {
 
     private void sendKeepAlive() {
         try {
+            // Twice the timeout outlasts respondsToKeepAlive, which would mistake a timeout here for an answer.
             client.getConnection()
                     .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
                     .retrieve(TimeLimits.scale(KEEP_ALIVE_TIMEOUT).toMillis() * 2, TimeUnit.MILLISECONDS);

@@ -50,6 +50,7 @@ final class BlockDraft {
      * @param key the Compose key for messages, relative to this draft's path
      */
     BlockDraft put(String name, Value value, String key, SourceRange keyLocation) {
+        // Interpolation left text marks in place of unknown and sensitive variables. Turn them back into such values.
         Value restored = stack.variables().unknowns().restore(value);
         Type type = schema.attribute(name).orElseThrow().type();
         AttributeConversion.convert(restored, type, path + "." + key, keyLocation, stack.diagnostics())

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +23,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The {@code create} flags of one driver. They are defined by a table with these columns: the flag without the
- * driver's name, its {@link Kind}, its environment variable, its default, its field in {@code config.json}, the setting
- * that it becomes, and its help text. A flag without a field is not supported, and its help text says why.
+ * The {@code create} flags of one driver. They are defined by a table with one flag per line. The table has no header;
+ * its columns are:
+ *
+ * <pre>
+ * name      | kind | variable      | default | field    | setting   | help
+ * root-size | GIB  | AWS_ROOT_SIZE | 16      | RootSize | disk_size | Size of the root disk in GB
+ * </pre>
+ *
+ * <p>The name omits the driver's prefix, so this row defines {@code --amazonec2-root-size}. The value is stored in the
+ * field of {@code config.json}, and becomes the host's setting. A flag without a field is not supported, and its help
+ * says why.
  */
 public final class CloudFlags {
 
@@ -54,7 +63,7 @@ public final class CloudFlags {
         }
     }
 
-    private record Row(MachineFlag flag, Kind kind, String field, String setting) {}
+    private record Row(MachineFlag flag, Kind kind, String field, String setting, String help) {}
 
     private final String driverName;
     private final List<Row> rows;
@@ -65,14 +74,18 @@ public final class CloudFlags {
     }
 
     private static Row parse(String driverName, String line) {
-        List<String> cells = Stream.of(line.split("\\|", -1)).map(String::strip).toList();
-        Kind kind = Kind.valueOf(cells.get(1));
-        String usage = (cells.get(4).isEmpty() ? "Not supported: " : "") + cells.get(6);
-        return new Row(
-                new MachineFlag(driverName + "-" + cells.get(0), "", kind.type, cells.get(3), cells.get(2), usage),
-                kind,
-                cells.get(4),
-                cells.get(5));
+        Iterator<String> cells =
+                Stream.of(line.split("\\|", -1)).map(String::strip).iterator();
+        String name = driverName + "-" + cells.next();
+        Kind kind = Kind.valueOf(cells.next());
+        String envVar = cells.next();
+        String defaultValue = cells.next();
+        String field = cells.next();
+        String setting = cells.next();
+        String help = cells.next();
+        String usage = field.isEmpty() ? "Not supported: " + help : help;
+        MachineFlag flag = new MachineFlag(name, /* shortName= */ "", kind.type, defaultValue, envVar, usage);
+        return new Row(flag, kind, field, setting, help);
     }
 
     /** Returns every flag, including those that are refused. */
@@ -84,7 +97,7 @@ public final class CloudFlags {
     public void store(MachineConfig machine, ParsedArguments arguments) {
         List<String> refusals = rows.stream()
                 .filter(row -> row.field().isEmpty() && isChanged(row.flag(), arguments))
-                .map(row -> refusal(row.flag(), arguments))
+                .map(row -> refusal(row, arguments))
                 .toList();
         if (!refusals.isEmpty()) {
             throw invalid(String.join(" ", refusals) + " Omit " + (refusals.size() == 1 ? "it" : "them")
@@ -99,9 +112,10 @@ public final class CloudFlags {
                 : !arguments.text(flag.name()).equals(flag.defaultValue());
     }
 
-    private static String refusal(MachineFlag flag, ParsedArguments arguments) {
+    private static String refusal(Row row, ParsedArguments arguments) {
+        MachineFlag flag = row.flag();
         String origin = arguments.explicitValues(flag.name()).isEmpty() ? " (set by $" + flag.envVar() + ")" : "";
-        return "--" + flag.name() + origin + " is n" + flag.usage().substring(1) + ".";
+        return "--" + flag.name() + origin + " is not supported: " + row.help() + ".";
     }
 
     private static void store(Row row, MachineConfig machine, ParsedArguments arguments) {

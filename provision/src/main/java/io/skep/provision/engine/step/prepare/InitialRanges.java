@@ -31,8 +31,8 @@ public final class InitialRanges {
     private InitialRanges() {}
 
     /**
-     * Returns the first {@code daemon.json} with pools that are free. It is unchanged if the pools are already set,
-     * or if the engine will do no harm by itself.
+     * Adds free address pools to the {@code daemon.json} of a new engine. Returns the file unchanged if the pools are
+     * already set, or if Docker's default pools overlap nothing that the host reaches.
      *
      * @param context reports the choice
      */
