@@ -7,16 +7,15 @@ import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Turns the real cluster's resources into those of the copy. The same resource always gives the same result. */
 final class CopyAdapter {
@@ -65,13 +64,9 @@ final class CopyAdapter {
             }
             copy.put(address, new Resource(address, spec, dependencies, resource.location()));
         });
-        copy.replaceAll((address, resource) -> new Resource(
-                address,
-                resource.spec(),
-                resource.dependencies().stream()
-                        .filter(dependency -> copy.containsKey(dependency))
-                        .collect(Collectors.toCollection(TreeSet::new)),
-                resource.location()));
+        copy.replaceAll((_, resource) -> resource.withDependencies(resource.dependencies().stream()
+                .filter(dependency -> copy.containsKey(dependency))
+                .toList()));
         return copy;
     }
 
@@ -85,16 +80,7 @@ final class CopyAdapter {
             case Value.Later later
             when later.origins().stream().anyMatch(origin -> !kept.contains(Address.parse(origin.resource()))) ->
                 change.resolve(later);
-            case Entries entries -> {
-                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
-                result.replaceAll((_, inner) -> withoutReferencesOutside(inner, kept));
-                yield new Entries(result);
-            }
-            case Value.Items(List<Value> items) ->
-                new Value.Items(items.stream()
-                        .map(item -> withoutReferencesOutside(item, kept))
-                        .toList());
-            default -> value;
+            default -> OpaqueValues.mapElements(value, part -> withoutReferencesOutside(part, kept));
         };
     }
 }
