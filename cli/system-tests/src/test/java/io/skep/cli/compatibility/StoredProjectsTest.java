@@ -2,8 +2,17 @@ package io.skep.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.components.Components;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.warning.CatalogWarnings;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.KeptRelease;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.service.UpdateService;
+import io.skep.swarm.service.release.PlannedRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +76,30 @@ class StoredProjectsTest {
 
         assertThat(reboot.path("address").asString()).isEqualTo("host.a");
         assertThat(reboot.path("certain").asBoolean()).isEqualTo(certain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plan-8-update.json, false", "plan-9.json, true"})
+    void the_update_of_a_saved_plan_keeps_a_release_only_from_format_9(String fixture, boolean keeps) {
+        Plan plan = PlanFile.read(
+                Path.of("src/test/resources/formats", fixture),
+                Components.real().types(),
+                StateEncryption.NONE);
+
+        assertThat(plan.steps().getFirst().step())
+                .isInstanceOfSatisfying(
+                        UpdateService.class,
+                        update -> assertThat(PlannedRelease.of(update.release()).keepsRunningRelease())
+                                .isEqualTo(keeps));
+    }
+
+    @Test
+    void a_kept_release_of_format_1_has_its_services() throws Exception {
+        KeptRelease release = new KeptRelease(
+                EngineJson.parse(Files.readString(Path.of("src/test/resources/formats/kept-release-1.json"))));
+
+        assertThat(release.subject()).isEqualTo("service web");
+        assertThat(release.services()).extracting(SwarmService::image).containsExactly("web:1");
     }
 
     @Test

@@ -181,7 +181,7 @@ class RegistryOutageTest {
 
     @Test
     @Order(4)
-    void a_release_makes_the_old_image_prunable() throws Exception {
+    void a_release_keeps_the_new_image_and_the_one_before() throws Exception {
         String old = imageOf("cms");
         example.edit("cms:1", "cms:2");
         // The new task must start on w, so that only keep_image brings its image to m.
@@ -192,7 +192,7 @@ class RegistryOutageTest {
         for (String host : HOSTS) {
             on(host, "docker image prune --all --force");
         }
-        assertThat(has("w", old)).isFalse();
+        assertThat(has("w", old)).isTrue();
         assertThat(has("m", imageOf("cms"))).isTrue();
         assertThat(on("m", "docker ps --quiet --filter name=cms")).isEmpty();
         skep.succeed("plan", "-detailed-exitcode");
