@@ -10,6 +10,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.KeptRelease;
@@ -130,8 +131,13 @@ public record PlannedRelease(String subject, List<String> services, String keptA
                     ContentKind.CONFIG.createPath(),
                     KeptRelease.toRequest(keptAs, subject, running, context.ownership()));
         } catch (EngineError error) {
-            // A conflict means that another step has come first. What this one has read may be partly new already.
-            if (error.status() != 409) {
+            if (error.status() == 400) {
+                // The specs of a very large stack do not fit into a config. That must not stop its release.
+                context.warnNow(
+                        ProgressWarnings.CHECK_SKIPPED,
+                        "the running release of " + subject + " is not kept for a rollback: " + error.engineMessage());
+            } else if (error.status() != 409) {
+                // A conflict means that another step has come first. What this one has read may be partly new already.
                 throw error;
             }
         }

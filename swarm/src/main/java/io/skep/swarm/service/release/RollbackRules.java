@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +45,7 @@ public final class RollbackRules implements OrderRule {
 
     /** A held service goes on using what the failed release was to remove, such as a network. */
     private static List<Address> heldWith(PlanContext context, Address service) {
-        SortedSet<Address> used = context.storedDependencies(service);
+        Set<Address> used = context.storedDependencies(service);
         Stream<Address> leaving = Stream.of(Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG)
                 .flatMap(kind -> context.addresses(kind).stream())
                 .filter(object -> used.contains(object.withoutDeposedSuffix())
@@ -55,8 +54,8 @@ public final class RollbackRules implements OrderRule {
     }
 
     /** Returns the services of the state and of the topology. */
-    private static SortedSet<Address> servicesOf(PlanContext context, ReleaseState release) {
-        SortedSet<Address> services = new TreeSet<>(context.desiredAddresses(Kinds.SERVICE));
+    private static Set<Address> servicesOf(PlanContext context, ReleaseState release) {
+        Set<Address> services = new TreeSet<>(context.desiredAddresses(Kinds.SERVICE));
         services.removeIf(
                 service -> !ReleaseSubject.of(service, context.spec(service).orElse(Entries.NONE))
                         .equals(release.subject()));
@@ -70,7 +69,7 @@ public final class RollbackRules implements OrderRule {
      */
     private static boolean isRedefined(PlanContext context, ReleaseState release) {
         List<String> neverReached = release.latest().awaited();
-        SortedSet<Address> services = servicesOf(context, release);
+        Set<Address> services = servicesOf(context, release);
         boolean isRemoved = services.stream().noneMatch(context.desiredAddresses(Kinds.SERVICE)::contains);
         return isRemoved
                 || services.stream().anyMatch(service -> switch (context.change(service)) {
