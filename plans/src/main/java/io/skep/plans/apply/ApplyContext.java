@@ -74,6 +74,9 @@ public interface ApplyContext extends ReadContext {
         return Optional.empty();
     }
 
+    /** Tells the history which image a service gets, unless the image is sensitive. Outside a step, does nothing. */
+    default void recordImage(Address service, String image) {}
+
     /** Raises a warning, which the apply shows after its last step. Outside an apply, it is a line of progress. */
     default void warn(Diagnostic warning) {
         report(ProgressLine.warning(warning));

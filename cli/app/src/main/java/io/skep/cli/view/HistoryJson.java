@@ -63,6 +63,7 @@ public final class HistoryJson {
                 .with("address", change.address().toString())
                 .with("result", name(change.progress()))
                 .with("attributes", change.attributes())
+                .withIf(change.deployedImage().isPresent(), "image", change.image())
                 .withIf(change.action() == RunChange.Action.MOVE, "previous_address", change.detail())
                 .withIf(change.action() == RunChange.Action.STEP, "title", change.detail());
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,7 +32,7 @@ public record HistoryView(Instant now, String invocation) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
-    /** Returns a table with one row for each run. */
+    /** Returns a table with one row for each run, and one with the images that the runs released. */
     public String list(RunHistory.Listing listing) {
         if (listing.runs().isEmpty()) {
             return "The history is empty. It starts with the first `" + invocation + " apply`.";
@@ -47,7 +48,7 @@ public record HistoryView(Instant now, String invocation) {
                     label(run.outcome()),
                     summary(run));
         }
-        return table.render()
+        return table.render() + images(listing.runs(), RunChange::releasesImage)
                 + (listing.older() == 0 ? "" : "\n" + listing.older() + " more. Pass -limit=0 to list all runs.")
                 + "\nRun `" + invocation + " history "
                 + listing.runs().getFirst().serial() + "` to see a run in full.";
@@ -76,6 +77,7 @@ public record HistoryView(Instant now, String invocation) {
             table.addRow(label(change.action()), change.address().toString(), result, details);
         }
         text.append(table.isEmpty() ? "" : "\n" + table.render());
+        text.append(images(List.of(run), change -> change.deployedImage().isPresent()));
         text.append(
                 run.findings().isEmpty()
                         ? ""
@@ -84,6 +86,20 @@ public record HistoryView(Instant now, String invocation) {
                                         run.findings(), UnaryOperator.identity(), /* full= */ true, TextWidth.PIPE));
         failures.forEach(failure -> text.append("\nError: " + failure.address() + ": " + failure.error() + "\n"));
         return text.toString().stripTrailing();
+    }
+
+    private static String images(List<RunRecord> runs, Predicate<RunChange> isShown) {
+        Table table = new Table("RUN", "SERVICE", "RESULT", "IMAGE");
+        for (RunRecord run : runs) {
+            run.changes().stream()
+                    .filter(isShown)
+                    .forEach(change -> table.addRow(
+                            Long.toString(run.serial()),
+                            change.address().toString(),
+                            label(change.progress()),
+                            change.image()));
+        }
+        return table.isEmpty() ? "" : "\n" + table.render();
     }
 
     private static void appendField(StringBuilder text, String name, String value) {

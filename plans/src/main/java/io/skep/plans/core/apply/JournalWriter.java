@@ -93,6 +93,11 @@ final class JournalWriter {
         }
     }
 
+    /** Notes for the history which image a service got. It writes nothing. */
+    void noteImage(Address service, String image) {
+        journal.reportImage(service, image);
+    }
+
     private synchronized boolean hasPending() {
         throwIfFailed();
         return !pending.entries.isEmpty();

@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.graph.PlannedStep;
@@ -11,10 +12,11 @@ import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunChange.Action;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reduces a plan to what the history keeps of it: actions, addresses and the names of attributes. */
+/** Reduces a plan to what the history keeps of it: actions, addresses, the names of attributes, and images. */
 final class PlannedRunChanges {
 
     private PlannedRunChanges() {}
@@ -34,11 +36,12 @@ final class PlannedRunChanges {
         for (Change change : plan.changes()) {
             switch (change) {
                 case Change.NoOp _ -> {}
-                case Change.Create _ -> changes.add(of(Action.CREATE, change));
-                case Change.Update _ -> changes.add(of(Action.UPDATE, change));
-                case Change.Replace _ -> changes.add(of(Action.REPLACE, change));
-                case Change.Delete _ -> changes.add(of(Action.DELETE, change));
-                case Change.Forget _ -> changes.add(of(Action.FORGET, change));
+                case Change.Create _ -> changes.add(of(Action.CREATE, change, image(plan, change.address(), redactor)));
+                case Change.Update _ -> changes.add(of(Action.UPDATE, change, image(plan, change.address(), redactor)));
+                case Change.Replace _ ->
+                    changes.add(of(Action.REPLACE, change, image(plan, change.address(), redactor)));
+                case Change.Delete _ -> changes.add(of(Action.DELETE, change, /* image= */ ""));
+                case Change.Forget _ -> changes.add(of(Action.FORGET, change, /* image= */ ""));
             }
         }
         plan.omissions().deferred().stream()
@@ -55,13 +58,24 @@ final class PlannedRunChanges {
         return changes;
     }
 
-    private static RunChange of(Action action, Change change) {
+    /** Returns the image that a plan knows for a service. It is what remains if the run is killed. */
+    private static String image(Plan plan, Address address, Redactor redactor) {
+        Resource desired = plan.desired().get(address);
+        return address.is(Kinds.SERVICE)
+                        && desired != null
+                        && desired.spec().get("image") instanceof Value.Text(String image)
+                        && redactor.redactOwn(image).equals(image)
+                ? image
+                : "";
+    }
+
+    private static RunChange of(Action action, Change change, String image) {
         // The key of a map or a set is the user's data, so a path ends before its first one.
         List<String> attributes = change.differences().stream()
                 .map(difference -> difference.path()
                         .split(Kinds.isProviderResource(change.address().kind()) ? "[.\\[]" : "\\[", 2)[0])
                 .distinct()
                 .toList();
-        return new RunChange(action, change.address(), attributes, "", RunChange.Progress.NOT_STARTED);
+        return new RunChange(action, change.address(), attributes, "", RunChange.Progress.NOT_STARTED, image);
     }
 }

@@ -21,6 +21,7 @@ import io.skep.plans.warning.ProgressLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -40,7 +41,8 @@ record StepContext(
         Step step,
         List<Effect> declaredEffects,
         Supplier<String> detachedId,
-        Consumer<Diagnostic> warnings)
+        Consumer<Diagnostic> warnings,
+        BiConsumer<Address, String> images)
         implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */
@@ -64,6 +66,15 @@ record StepContext(
     @Override
     public void warn(Diagnostic warning) {
         warnings.accept(warning);
+    }
+
+    @Override
+    public void recordImage(Address service, String image) {
+        Value planned = deferredValues().resolveKnown(plannedSpec(service).get("image"));
+        if (planned instanceof Value.Text
+                && view.context().redactor().redactOwn(image).equals(image)) {
+            images.accept(service, image);
+        }
     }
 
     @Override

@@ -180,7 +180,8 @@ final class StepRunner {
                 planned.step(),
                 planned.effects(),
                 () -> detachedId(planned),
-                warnings::add);
+                warnings::add,
+                journal::noteImage);
         watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);

@@ -1,5 +1,6 @@
 package io.skep.plans.core.state;
 
+import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
@@ -19,6 +20,9 @@ public interface Journal {
 
     /** Tells the history what this run found when it read back. A store that keeps no history ignores it. */
     default void report(List<RunFinding> findings) {}
+
+    /** Tells the history which image a step gave to a service. A store that keeps no history ignores it. */
+    default void reportImage(Address service, String image) {}
 
     /** Appends entries in order, in a single write. */
     void append(List<JournalEntry> entries);

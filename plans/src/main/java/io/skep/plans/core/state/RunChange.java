@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One change of a run, as the history stores it. It names what changed, and never holds a value.
+ * One change of a run, as the history stores it. It names what changed, and holds no value but a service's image.
  *
  * @param attributes the names of the attributes that an update or a replacement changes
  * @param detail the former address of a moved resource, the title of a step, {@code deferred} for a change that waits
  *     for a silent host, and otherwise empty
+ * @param image the image that the change gives a service, with its digest if it has one; empty if it is sensitive or
+ *     unknown, and for any other resource
  */
-public record RunChange(Action action, Address address, List<String> attributes, String detail, Progress progress) {
+public record RunChange(
+        Action action, Address address, List<String> attributes, String detail, Progress progress, String image) {
 
     private static final String DEFERRED = "deferred";
 
@@ -62,12 +65,12 @@ public record RunChange(Action action, Address address, List<String> attributes,
 
     /** Returns a change that has not started. */
     public static RunChange of(Action action, Address address, String detail) {
-        return new RunChange(action, address, List.of(), detail, Progress.NOT_STARTED);
+        return new RunChange(action, address, List.of(), detail, Progress.NOT_STARTED, /* image= */ "");
     }
 
     /** Returns a change that the run leaves to a later one, because a host does not answer. */
     public static RunChange deferred(Action action, Address address, List<String> attributes) {
-        return new RunChange(action, address, attributes, DEFERRED, Progress.NOT_STARTED);
+        return new RunChange(action, address, attributes, DEFERRED, Progress.NOT_STARTED, /* image= */ "");
     }
 
     public boolean wasDeferred() {
@@ -75,7 +78,21 @@ public record RunChange(Action action, Address address, List<String> attributes,
     }
 
     public RunChange withProgress(Progress newProgress) {
-        return new RunChange(action, address, attributes, detail, newProgress);
+        return new RunChange(action, address, attributes, detail, newProgress, image);
+    }
+
+    RunChange withImage(String newImage) {
+        return new RunChange(action, address, attributes, detail, progress, newImage);
+    }
+
+    /** Returns the image that the service got, if its change began. */
+    public Optional<String> deployedImage() {
+        return image.isEmpty() || progress == Progress.NOT_STARTED ? Optional.empty() : Optional.of(image);
+    }
+
+    /** Returns whether the change gives a service its first image, or another one. */
+    public boolean releasesImage() {
+        return deployedImage().isPresent() && (action == Action.CREATE || attributes.contains("image"));
     }
 
     /** Returns the changes of a command that replaces one state with another, such as {@code state mv}. */

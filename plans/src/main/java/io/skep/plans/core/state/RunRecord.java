@@ -1,9 +1,11 @@
 package io.skep.plans.core.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.resource.Address;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The history's entry for one run of a command that changed the state or the cluster.
@@ -73,6 +75,18 @@ public record RunRecord(
     public RunRecord withChanges(List<RunChange> planned) {
         return new RunRecord(
                 serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
+    }
+
+    /** Returns a copy in which the change that creates or updates a service has this image. */
+    public RunRecord withImage(Address service, String image) {
+        Set<RunChange.Action> deploying =
+                Set.of(RunChange.Action.CREATE, RunChange.Action.UPDATE, RunChange.Action.REPLACE);
+        List<RunChange> known = changes.stream()
+                .map(change -> change.address().equals(service) && deploying.contains(change.action())
+                        ? change.withImage(image)
+                        : change)
+                .toList();
+        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, known, omittedChanges, findings);
     }
 
     public RunRecord withFindings(List<RunFinding> found) {

@@ -8,6 +8,7 @@ import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunProgress;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,6 +57,11 @@ final class BackendJournal implements Journal {
     }
 
     @Override
+    public synchronized void reportImage(Address service, String image) {
+        recorder.noteImage(service, image);
+    }
+
+    @Override
     public synchronized void append(List<JournalEntry> entries) {
         fence.checkHeld();
         appender.append(writer.encode(entries));
@@ -100,6 +106,10 @@ final class BackendJournal implements Journal {
 
         void note(List<RunFinding> findings) {
             run = run.withFindings(findings);
+        }
+
+        void noteImage(Address service, String image) {
+            run = run.withImage(service, image);
         }
 
         void finish() {

@@ -15,6 +15,7 @@ import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.resource.Address;
 import io.skep.plans.warning.PlanWarnings;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -117,6 +118,11 @@ public final class SharedKeys {
             @Override
             public void report(List<RunFinding> findings) {
                 journal.report(findings);
+            }
+
+            @Override
+            public void reportImage(Address service, String image) {
+                journal.reportImage(service, image);
             }
 
             @Override

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts snapshots, journal lines and lock records to and from bytes. No other class serializes them, and this class
@@ -31,7 +32,7 @@ public final class StateCodec {
             new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 
     private static final ChecksummedDocument RUN_DOCUMENT =
-            new ChecksummedDocument("run", List.of(run -> run.putArray("findings")), List.of());
+            new ChecksummedDocument("run", List.of(run -> run.putArray("findings"), StateCodec::addImages), List.of());
 
     private final ResourceTypes types;
     private final StateEncryption encryption;
@@ -72,6 +73,15 @@ public final class StateCodec {
     /** Returns the codec for the journals of a lineage. */
     public JournalCodec journal(String lineage) {
         return new JournalCodec(json(lineage), encryption, lineage);
+    }
+
+    /** Migrates the record of a run from format 2, which held no images. */
+    private static void addImages(ObjectNode run) {
+        for (JsonNode change : run.path("changes")) {
+            if (change instanceof ObjectNode fields) {
+                fields.put("image", "");
+            }
+        }
     }
 
     byte[] encodeRun(RunRecord run) {

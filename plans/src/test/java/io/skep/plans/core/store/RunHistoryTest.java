@@ -55,7 +55,8 @@ class RunHistoryTest {
                                 Address.of("service", "web"),
                                 List.of("image"),
                                 "",
-                                RunChange.Progress.FAILED)),
+                                RunChange.Progress.FAILED,
+                                "")),
                 0,
                 List.of());
     }
@@ -85,9 +86,19 @@ class RunHistoryTest {
     }
 
     @Test
+    void reads_format_3() throws IOException, InterruptedException {
+        try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("run-3.json"))) {
+            backend.put("run-3.json", stored.readAllBytes());
+        }
+
+        assertThat(store.history().find(3).runs())
+                .containsExactly(fixture(3).withImage(Address.of("service", "web"), "web:2@sha256:" + "ab".repeat(32)));
+    }
+
+    @Test
     void a_record_of_a_newer_format_is_a_warning_that_hides_no_other_run() throws InterruptedException {
         store.history().write(fixture(1));
-        backend.put("run-2.json", "{\"format_version\": 3}".getBytes(StandardCharsets.UTF_8));
+        backend.put("run-2.json", "{\"format_version\": 4}".getBytes(StandardCharsets.UTF_8));
 
         RunHistory.Listing listing = store.history().newest(5);
 

@@ -41,6 +41,21 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
     public static ServiceRequestOptions of(
             EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage)
             throws RemoteException, InterruptedException {
+        ServiceRequestOptions options = prepare(manager, context, address, spec, currentImage);
+        ImageName sent = new ImageName(ServiceSpec.of(options.spec())
+                .image()
+                .require()
+                .filter(name -> !name.isEmpty())
+                .orElse(currentImage));
+        // A service whose image is unchanged keeps its digest.
+        boolean keepsDigest = new ImageName(currentImage).withoutDigest().equals(sent);
+        context.recordImage(address, keepsDigest ? currentImage : sent.text());
+        return options;
+    }
+
+    private static ServiceRequestOptions prepare(
+            EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage)
+            throws RemoteException, InterruptedException {
         ServiceSpec service = ServiceSpec.of(spec);
         ImageName image = new ImageName(
                 service.image().require().filter(name -> !name.isEmpty()).orElse(currentImage));
