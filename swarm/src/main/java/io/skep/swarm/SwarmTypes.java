@@ -48,6 +48,7 @@ import io.skep.swarm.node.outage.OutageOrder;
 import io.skep.swarm.node.verify.GraphCheck;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.ContentType;
+import io.skep.swarm.secret.FileEdits;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.image.KeptImagesAfterReleases;
@@ -230,6 +231,7 @@ public final class SwarmTypes {
                 new MovingTags(),
                 VolumeImpact.FORECAST,
                 new RetentionSurvey(),
+                new FileEdits(),
                 new SuccessorNames());
     }
 }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
@@ -110,8 +112,13 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
         Entries content = target.desired()
                 .filter(desired ->
                         ContentSpec.isKnown(desired) && ContentSpec.hasSameContent(desired, target.spec(), lineage))
-                .orElse(target.spec());
+                .orElseGet(() -> FileEdits.recall(target.spec(), object, new SecretDigest(lineage)));
         return content.with("labels", OwnerLabels.userLabels(object.labels()));
+    }
+
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return differences.stream().map(FileEdits::withKeptLinesShown).toList();
     }
 
     @Override

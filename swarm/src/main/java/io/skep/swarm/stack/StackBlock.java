@@ -71,6 +71,11 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                                     new Type.ListOf(TEXT, /* ordered= */ false),
                                     "Variables of the environment, .env or an env_file that are passwords. Plans and states store only their digests.")
                             .neededToPlan(),
+                    Attribute.optional(
+                                    "public_files",
+                                    new Type.ListOf(TEXT, /* ordered= */ false),
+                                    "Mounted files, or directories of them, that hold no password. Plans show their content, and states store it. Paths are relative to the topology.")
+                            .neededToPlan(),
                     Attribute.defaulted(
                                     "profiles",
                                     new Type.ListOf(TEXT, /* ordered= */ false),

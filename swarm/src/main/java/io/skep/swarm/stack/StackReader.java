@@ -226,6 +226,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
     private void checkAttributes(StackSpec spec) {
         SensitiveAttributes.reject(block, "name", spec.name());
         SensitiveAttributes.reject(block, "env_files", spec.envFiles());
+        SensitiveAttributes.reject(block, "public_files", spec.publicFiles());
         SensitiveAttributes.reject(block, "sensitive", block.body().get("sensitive"));
         if (OpaqueValues.containsUnknown(spec.name())) {
             String detail = "The name of " + block.address()

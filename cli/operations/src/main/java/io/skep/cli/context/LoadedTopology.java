@@ -14,6 +14,7 @@ import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
@@ -294,8 +295,9 @@ public record LoadedTopology(
                             : problem)
                     .toList());
         }
-        ValueResolver resolver =
-                new TopologyValueResolver(skep.directory(), skep.environment(), skep.providerCatalog(), () -> secrets);
+        ValueResolver resolver = MountedFiles.resolver(
+                plan.sources(),
+                new TopologyValueResolver(skep.directory(), skep.environment(), skep.providerCatalog(), () -> secrets));
         new TopologySecrets(skep.context()).learn(plan, secrets.values(), resolver);
         return resolver;
     }

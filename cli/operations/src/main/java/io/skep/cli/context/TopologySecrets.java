@@ -3,6 +3,7 @@ package io.skep.cli.context;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.secret.ClearSecrets;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -125,8 +126,11 @@ record TopologySecrets(CommandContext context) {
         }
         // A task reads the decoded content, so that is what it may print.
         if (spec.get("base64") instanceof Secret(Text(String encoded), var _)) {
+            String content = new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8);
             context.redactor()
-                    .register(Values.text(new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)));
+                    .register(MountedFiles.pathIn(spec)
+                            .<Value>map(path -> MountedFiles.text(path, content))
+                            .orElseGet(() -> Values.text(content)));
         }
     }
 

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -65,7 +66,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
             if (!address.isDeposed()
                     && !address.kind().equals(ImageType.KIND)
                     && stored.status() != ResourceStatus.CREATING) {
-                Entries spec = stored.spec();
+                Entries spec = withMountedFile(stored, changes.getOrDefault(address, new Change.NoOp(address)));
                 if (stored.isPending()) {
                     differences.add(
                             address, "The last apply did not finish, so the copy may start from other settings.");
@@ -85,6 +86,21 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
             differences.add(imported, "Imported resources are created from their configuration.");
         }
         return resources;
+    }
+
+    /** Returns a stored spec with the content of its mounted file, of which the state has only the digest. */
+    private Entries withMountedFile(ResourceState stored, Change change) {
+        if (MountedFiles.pathIn(stored.spec()).isEmpty()) {
+            return stored.spec();
+        }
+        Entries applied = switch (change) {
+            case Change.Replace replace -> replace.before();
+            case Change.Delete delete -> delete.before();
+            default -> configured(stored.address()).map(Resource::spec).orElse(stored.spec());
+        };
+        return stored.spec()
+                .with(MountedFiles.TEXT, applied.get(MountedFiles.TEXT))
+                .with(MountedFiles.BINARY, applied.get(MountedFiles.BINARY));
     }
 
     /** Returns the resources once the plan is applied. Whatever the plan leaves alone stays as it is in {@code before}. */

@@ -63,7 +63,7 @@ public record PlanInputs(
                 .map(Resource::spec)
                 .filter(OpaqueValues::containsSecret)
                 .map(spec -> SecretMasking.mask(stored, spec, Entries.NONE))
-                .orElse(stored);
+                .orElseGet(() -> desired.containsKey(address) ? stored : SecretMasking.maskUndeclared(address, stored));
     }
 
     /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */

@@ -25,6 +25,13 @@ public record Removals(PlanInputs inputs) {
             Set.of(Kinds.HOST, Kinds.NODE, Kinds.LEGACY_SWARM, Kinds.VOLUME, Kinds.BACKUP);
 
     public Change plan(Address address, ResourceState stored) {
+        Change change = decide(address, stored);
+        return change instanceof Change.Delete delete
+                ? new Change.Delete(address, SecretMasking.maskUndeclared(address, delete.before()), delete.reason())
+                : change;
+    }
+
+    private Change decide(Address address, ResourceState stored) {
         Optional<Directives.Removal> removal = inputs.directives().removals().stream()
                 .filter(candidate -> !candidate.destroy() && candidate.from().includes(address))
                 .findFirst();

@@ -1,5 +1,7 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -27,7 +29,24 @@ public final class SecretMasking {
         }
         TreeMap<String, Value> masked = new TreeMap<>();
         observed.entries().forEach((key, value) -> masked.put(key, mask(value, desired.get(key), stored.get(key))));
-        return new Entries(masked);
+        // A file's earlier content may be under the other attribute, because only one version is text.
+        return MountedFiles.pathIn(desired).isPresent() ? maskContent(new Entries(masked)) : new Entries(masked);
+    }
+
+    /** Returns the values of a resource that the topology does not declare, without what may be a mounted file. */
+    public static Entries maskUndeclared(Address address, Entries values) {
+        return MountedFiles.mayBeInClear(address, values) ? maskContent(values) : values;
+    }
+
+    /** Returns the values of a config with its content marked as secret. */
+    public static Entries maskContent(Entries config) {
+        Entries masked = config;
+        for (String attribute : List.of(MountedFiles.TEXT, MountedFiles.BINARY)) {
+            if (config.get(attribute) instanceof Value.Text content) {
+                masked = masked.with(attribute, asSecret(content));
+            }
+        }
+        return masked;
     }
 
     /**

@@ -3,8 +3,10 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.secret.ClearSecrets;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -48,16 +50,15 @@ public final class ExposedSecrets {
      */
     public static State marked(State state, Plan plan) {
         TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
-        plan.desired()
-                .forEach((address, desired) -> resources.computeIfPresent(
-                        address,
-                        (_, stored) -> new ResourceState(
-                                address,
-                                (Entries) SecretMasking.markExposed(stored.spec(), desired.spec()),
-                                stored.outputs(),
-                                stored.dependencies(),
-                                stored.status(),
-                                stored.pendingSerial())));
+        resources.replaceAll((address, stored) -> {
+            Resource desired = plan.desired().get(address);
+            if (desired == null) {
+                return withSpec(stored, SecretMasking.maskUndeclared(address, stored.spec()));
+            }
+            return exposesFile(stored, desired.spec())
+                    ? withSpec(stored, SecretMasking.maskContent(stored.spec()))
+                    : withSpec(stored, (Entries) SecretMasking.markExposed(stored.spec(), desired.spec()));
+        });
         TreeMap<String, Value> outputs = new TreeMap<>(state.outputs());
         outputs.replaceAll(
                 (name, value) -> SecretMasking.markExposed(value, plan.outputs().getOrDefault(name, Value.NOTHING)));
@@ -76,7 +77,7 @@ public final class ExposedSecrets {
 
     /**
      * Warns about sensitive values that the state holds in clear, and returns the journal entries that rewrite them.
-     * Only unchanged resources get an entry, because a change stores the desired spec anyway.
+     * Most changes need no entry, because they store the desired spec anyway.
      */
     static List<JournalEntry> plan(
             PlanInputs inputs,
@@ -96,6 +97,12 @@ public final class ExposedSecrets {
                     && inputs.observed(address) instanceof Observed.Present) {
                 entries.add(new JournalEntry.Settled(ResourceState.settled(
                         address, desired.spec(), inputs.outputs(address), desired.dependencies())));
+            } else if (change instanceof Change.Replace) {
+                // The old config stays in the state until it is removed, which a failed rollout puts off.
+                inputs.stored(address)
+                        .filter(stored -> exposesFile(stored, desired.spec()))
+                        .map(stored -> withSpec(stored, SecretMasking.maskContent(stored.spec())))
+                        .ifPresent(masked -> entries.add(new JournalEntry.Settled(masked)));
             }
         }));
         List<String> exposed = in(inputs.state(), specs, outputs);
@@ -113,6 +120,22 @@ public final class ExposedSecrets {
     }
 
     private static boolean exposes(ResourceState stored, Entries desired) {
-        return OpaqueValues.containsSecret(desired) && SecretMasking.exposes(stored.spec(), desired);
+        return exposesFile(stored, desired)
+                || (OpaqueValues.containsSecret(desired) && SecretMasking.exposes(stored.spec(), desired));
+    }
+
+    /** An earlier version of a mounted file is as sensitive as the present one, with which it shares most lines. */
+    private static boolean exposesFile(ResourceState stored, Entries desired) {
+        return MountedFiles.pathIn(desired).isPresent() && MountedFiles.hasClearContent(stored.spec());
+    }
+
+    private static ResourceState withSpec(ResourceState stored, Entries spec) {
+        return new ResourceState(
+                stored.address(),
+                spec,
+                stored.outputs(),
+                stored.dependencies(),
+                stored.status(),
+                stored.pendingSerial());
     }
 }

@@ -24,7 +24,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * An execution plan: the changes that the user reviews and the ordered steps that apply runs. A plan is self-contained,
- * except that it never holds the content of a secret, which apply must be given again.
+ * except that it never holds the content of a secret, which apply must be given again. Only the files that Compose
+ * services mount are among its sources.
  *
  * @param topology the topology's name; {@code digest} is a hash of its sources and variables
  * @param lineage the lineage of the state from which the plan was created; {@code serial} is that state's serial

@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes saved plans. A saved plan is one self-contained JSON file that only its owner can read. It contains
- * no secrets, timestamps or machine-specific paths, so the same plan always produces the same bytes.
+ * no secrets other than mounted files, and no timestamps or machine-specific paths, so the same plan always produces
+ * the same bytes.
  */
 public final class PlanFile {
     private static final List<FormatMigration> MIGRATIONS = List.of(

@@ -20,6 +20,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.order.DependencyOrder;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.graph.DefaultStepGraph;
 import io.skep.plans.core.plan.graph.PlannedStep;
@@ -233,6 +234,7 @@ public final class Planner {
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
         entries.addAll(stateUpdates.skipDestroyEntries(selectedChanges));
+        entries.addAll(stateUpdates.publishedFileEntries(selectedChanges));
         SortedMap<String, Value> outputs = new PlannedOutputs(inputs, selectedChanges, draft.isPartial())
                 .of(
                         topology,
@@ -272,7 +274,8 @@ public final class Planner {
                 steps,
                 fingerprints(inputs, selected),
                 outputs,
-                topology.sources(),
+                MountedFiles.addTo(
+                        topology.sources(), draft.ofSelected(inputs.desired()).values()),
                 topology.variables(),
                 diagnostics.list(),
                 List.of(),

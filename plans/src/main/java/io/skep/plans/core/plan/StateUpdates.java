@@ -9,6 +9,7 @@ import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -61,6 +62,19 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         .ifPresent(_ -> entries.add(new JournalEntry.Settled(ResourceState.settled(
                                 address, desired.spec(), inputs.outputs(address), desired.dependencies())))));
         return entries;
+    }
+
+    /** Returns an entry for each unchanged mounted file that has become public, so that its next edit shows the old lines. */
+    List<JournalEntry> publishedFileEntries(SortedMap<Address, Change> changes) {
+        return inputs.desired().values().stream()
+                .filter(desired -> MountedFiles.pathIn(inputs.storedSpec(desired.address()))
+                                .isPresent()
+                        && MountedFiles.hasClearContent(desired.spec())
+                        && changes.get(desired.address()) instanceof Change.NoOp
+                        && inputs.observed(desired.address()) instanceof Observed.Present)
+                .<JournalEntry>map(desired -> new JournalEntry.Settled(ResourceState.settled(
+                        desired.address(), desired.spec(), inputs.outputs(desired.address()), desired.dependencies())))
+                .toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.skep.plans.core.runtime;
 
 import io.skep.plans.core.model.secret.ClearSecrets;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -46,6 +47,7 @@ public final class Redactor {
     private final SecretSpellings everywhere = new SecretSpellings();
     private final SecretSpellings inForeignText = new SecretSpellings();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
+    private final Set<String> mountedFiles = ConcurrentHashMap.newKeySet();
     private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
     private final List<Predicate<String>> disclosedIf = new CopyOnWriteArrayList<>();
     private final Set<String> inClear = ConcurrentHashMap.newKeySet();
@@ -80,10 +82,25 @@ public final class Redactor {
 
     /** Registers every string and number in a value. */
     public void register(Value secret) {
+        if (secret instanceof Secret(Text(String content), var _)
+                && MountedFiles.pathOf(secret).isPresent()) {
+            registerMountedFile(content);
+            return;
+        }
         (secret instanceof Secret marked
                         ? OpaqueValues.hiddenTexts(marked)
                         : OpaqueValues.texts(OpaqueValues.reveal(secret)))
                 .forEach(this::register);
+    }
+
+    /**
+     * Hides a file's lines only in foreign text. skep never quotes the file, and most of its lines are no secret, so a
+     * match in skep's own output would be a host's name or a line of a public file.
+     */
+    private void registerMountedFile(String content) {
+        if (mountedFiles.add(content)) {
+            content.lines().map(String::strip).distinct().forEach(this::registerSuspect);
+        }
     }
 
     /** Registers only the secrets within a value. */

@@ -52,7 +52,7 @@ record ConfigMounts(ComposeProject project, AdaptedModel adapted, MountSources p
         return AdaptedModel.mapping(isEmpty(file) ? Map.of("content", "\n") : Map.of("file", path), mount.location());
     }
 
-    /** A file that seems to be confidential becomes a secret, because plans and states show a config's content. */
+    /** A file that seems to be confidential becomes a secret, because the engine returns a config's content. */
     private String kindOf(Path file) {
         Path name = paths.projectDirectory().relativize(file);
         boolean isConfidential =

@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
@@ -14,17 +15,23 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Converts a secret or config of a Compose file to a {@code secret} or {@code config} block. A secret's content is read
- * only to detect changes. Plans and states store the source of the content instead of the content.
+ * only to detect changes. Plans and states store the source of the content instead of the content. A config's file is
+ * sensitive too, unless the stack declares it public: see {@link MountedFiles}.
  *
  * @param path the definition's path in the file, for messages
  */
 record ContentConverter(StackModel stack, ContentKind kind, String path, SourceRange location) {
 
-    /** Fills in the block. Reports an error and returns false if the content is not available. */
-    boolean fill(Mapping content, BlockDraft draft) {
+    /**
+     * Fills in the block. Reports an error and returns false if the content is not available.
+     *
+     * @param isPublic whether a config's file may be shown and stored
+     */
+    boolean fill(Mapping content, BlockDraft draft, Predicate<String> isPublic) {
         draft.put("labels", stack.names().labels(content), location);
         draft.copyAs("template", content, "template_driver");
         if (kind == ContentKind.SECRET && content.text("driver").isPresent()) {
@@ -34,7 +41,8 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
             return true;
         }
         if (content.text("file").isPresent()) {
-            return fillFromFile(content.text("file").get(), content.keyRange("file"), draft);
+            String file = content.text("file").get();
+            return fillFromFile(file, isPublic.test(file), content.keyRange("file"), draft);
         }
         if (content.text("environment").isPresent()) {
             return fillFromEnvironment(content.text("environment").get(), content.keyRange("environment"), draft);
@@ -63,19 +71,29 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
         return text.map(content -> new Secret(Values.text(content), source));
     }
 
-    private boolean fillFromFile(String file, SourceRange keyLocation, BlockDraft draft) {
+    private boolean fillFromFile(String file, boolean isPublic, SourceRange keyLocation, BlockDraft draft) {
         Optional<byte[]> bytes = stack.reader().readBytes(file, keyLocation);
         if (bytes.isEmpty()) {
             return false;
         }
-        Optional<String> decoded = kind == ContentKind.CONFIG ? decodeUtf8(bytes.get()) : Optional.empty();
-        if (decoded.isPresent()) {
-            draft.put("value", Values.text(decoded.get()), "file", keyLocation);
+        Optional<String> text = kind == ContentKind.CONFIG ? decodeUtf8(bytes.get()) : Optional.empty();
+        if (text.isPresent()) {
+            draft.put(
+                    "value",
+                    isPublic ? Values.text(text.get()) : MountedFiles.text(file, text.get()),
+                    "file",
+                    keyLocation);
             return true;
         }
-        Value base64 = Values.text(Base64.getEncoder().encodeToString(bytes.get()));
-        Source source = new Source("sensitive(filebase64(" + HclLiterals.string(file) + "))", Entries.NONE);
-        draft.put("base64", kind == ContentKind.SECRET ? new Secret(base64, source) : base64, "file", keyLocation);
+        String base64 = Base64.getEncoder().encodeToString(bytes.get());
+        Value content = switch (kind) {
+            case CONFIG -> isPublic ? Values.text(base64) : MountedFiles.binary(file, base64);
+            case SECRET ->
+                new Secret(
+                        Values.text(base64),
+                        new Source("sensitive(filebase64(" + HclLiterals.string(file) + "))", Entries.NONE));
+        };
+        draft.put("base64", content, "file", keyLocation);
         return true;
     }
 

@@ -98,7 +98,8 @@ public record StackConverter(
                     && !(kind == ContentKind.SECRET && isOnlyForBuilds(key))) {
                 BlockType block = ContentType.block(kind);
                 BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack);
-                if (new ContentConverter(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
+                if (new ContentConverter(stack, kind, section + "." + key, entry.keyRange())
+                        .fill(content, draft, file -> spec.isPublic(file, stackBlock.files()))) {
                     resources.add(toResource(
                             block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
                 }

@@ -6,6 +6,8 @@ import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The attributes of a {@code stack} block. Those of type {@link Value} are passed on, or may be unknown or sensitive. */
@@ -15,6 +17,7 @@ public record StackSpec(
         Value envFiles,
         Value environment,
         Value sensitive,
+        Value publicFiles,
         PartlyKnown<List<String>> profiles,
         MaybeKnown<Boolean> strict,
         MaybeKnown<Boolean> build,
@@ -28,5 +31,15 @@ public record StackSpec(
     /** Returns the names of the variables that are passwords. */
     public List<String> sensitiveNames() {
         return OpaqueValues.texts(Values.revealed(sensitive)).toList();
+    }
+
+    /** Returns whether {@code public_files} lists a file, or a directory above it. */
+    boolean isPublic(String file, Beside files) {
+        Path path = files.path(file).toAbsolutePath().normalize();
+        return OpaqueValues.texts(publicFiles)
+                // An empty entry, as from an unset variable, must not publish the topology's whole directory.
+                .filter(entry -> !entry.isEmpty())
+                .anyMatch(entry ->
+                        path.startsWith(files.path(entry).toAbsolutePath().normalize()));
     }
 }

@@ -1,11 +1,14 @@
 package io.skep.cli.view.diff;
 
+import io.skep.plans.text.Edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Computes a minimal diff between two sequences, such as the lines of two strings or the elements of two lists. */
+/** Lays out the diff between two sequences, such as the lines of two strings or the elements of two lists. */
 final class SequenceDiff {
+    private static final int CONTEXT_LINES = 3;
+
     private SequenceDiff() {}
 
     /** Returns the lines of a string as unchanged rows. */
@@ -13,9 +16,36 @@ final class SequenceDiff {
         return text.lines().<DiffRow>map(line -> new DiffRow.Line(" ", line)).toList();
     }
 
-    /** Returns the line-by-line diff of two strings. */
+    /** Returns the changed lines of two strings with a few lines around them, and the number of the others. */
     static List<DiffRow> lines(String before, String after) {
-        return of(before.lines().toList(), after.lines().toList(), DiffRow.Line::new);
+        List<Edit<String>> edits =
+                Edit.between(before.lines().toList(), after.lines().toList());
+        List<DiffRow> rows = new ArrayList<>();
+        List<DiffRow> unchanged = new ArrayList<>();
+        for (Edit<String> edit : edits) {
+            DiffRow line = new DiffRow.Line(symbol(edit), edit.element());
+            if (edit.kind() == Edit.Kind.KEPT) {
+                unchanged.add(line);
+            } else {
+                rows.addAll(shortened(unchanged, rows.isEmpty() ? 0 : CONTEXT_LINES, CONTEXT_LINES));
+                unchanged.clear();
+                rows.add(line);
+            }
+        }
+        rows.addAll(shortened(unchanged, rows.isEmpty() ? 0 : CONTEXT_LINES, 0));
+        return rows;
+    }
+
+    /** Keeps the first and the last lines. A single line between them stays too, because its note is no shorter. */
+    private static List<DiffRow> shortened(List<DiffRow> lines, int first, int last) {
+        int hidden = lines.size() - first - last;
+        if (hidden <= 1) {
+            return lines;
+        }
+        List<DiffRow> rows = new ArrayList<>(lines.subList(0, first));
+        rows.add(new DiffRow.Hidden(hidden, "line"));
+        rows.addAll(lines.subList(first + hidden, lines.size()));
+        return rows;
     }
 
     /**
@@ -23,38 +53,16 @@ final class SequenceDiff {
      * the element is unchanged.
      */
     static <T> List<DiffRow> of(List<T> before, List<T> after, BiFunction<String, T, DiffRow> rowFactory) {
-        int[][] common = commonLengths(before, after);
-        List<DiffRow> rows = new ArrayList<>();
-        int beforeIndex = 0;
-        int afterIndex = 0;
-        while (beforeIndex < before.size() || afterIndex < after.size()) {
-            if (beforeIndex < before.size()
-                    && afterIndex < after.size()
-                    && before.get(beforeIndex).equals(after.get(afterIndex))) {
-                rows.add(rowFactory.apply(" ", after.get(afterIndex)));
-                beforeIndex++;
-                afterIndex++;
-            } else if (beforeIndex < before.size()
-                    && (afterIndex == after.size()
-                            || common[beforeIndex + 1][afterIndex] >= common[beforeIndex][afterIndex + 1])) {
-                rows.add(rowFactory.apply("-", before.get(beforeIndex++)));
-            } else {
-                rows.add(rowFactory.apply("+", after.get(afterIndex++)));
-            }
-        }
-        return rows;
+        return Edit.between(before, after).stream()
+                .map(edit -> rowFactory.apply(symbol(edit), edit.element()))
+                .toList();
     }
 
-    /** Returns the length of the longest common subsequence for each pair of suffixes. */
-    private static <T> int[][] commonLengths(List<T> before, List<T> after) {
-        int[][] common = new int[before.size() + 1][after.size() + 1];
-        for (int beforeIndex = before.size() - 1; beforeIndex >= 0; beforeIndex--) {
-            for (int afterIndex = after.size() - 1; afterIndex >= 0; afterIndex--) {
-                common[beforeIndex][afterIndex] = before.get(beforeIndex).equals(after.get(afterIndex))
-                        ? common[beforeIndex + 1][afterIndex + 1] + 1
-                        : Math.max(common[beforeIndex + 1][afterIndex], common[beforeIndex][afterIndex + 1]);
-            }
-        }
-        return common;
+    private static String symbol(Edit<?> edit) {
+        return switch (edit.kind()) {
+            case KEPT -> " ";
+            case REMOVED -> "-";
+            case ADDED -> "+";
+        };
     }
 }

@@ -14,10 +14,12 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.network.SuccessorNames;
+import io.skep.swarm.secret.FileEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,10 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             SuccessorNames.fromStored(metadata.forecasts(), change.address())
                     .ifPresent(name -> notes.add("the new network is named " + name));
         }
+        FileEdits.fromStored(metadata.forecasts(), change.address()).ifPresent(edit -> {
+            notes.add(describe(edit));
+            notes.add("its content is hidden, because the stack's public_files does not list it");
+        });
         if (change instanceof Change.Replace replace && replace.forgetsOld()) {
             notes.add("the old object will not be destroyed, because its lifecycle has destroy = false");
         }
@@ -80,6 +86,16 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             }
         }
         return new ChangeDescription(change.symbol(), action, notes, plannedRows(change));
+    }
+
+    private static String describe(FileEdits.FileEdit edit) {
+        return ControlCharacters.escapeName(edit.path()) + " changed"
+                + edit.lines()
+                        .map(lines -> lines.added() + lines.removed() == 0
+                                ? " only in its line endings"
+                                : ": " + Wording.count(lines.added(), "line") + " added, " + lines.removed()
+                                        + " removed")
+                        .orElse("");
     }
 
     /** Returns why a resource is destroyed, or an empty string if the user has asked to destroy everything. */

@@ -44,6 +44,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -200,6 +201,41 @@ final class CanaryProject {
     /** Returns whether the last {@link #planOffline} warned that plans and states hold a value. */
     boolean storesInClear() {
         return storesInClear;
+    }
+
+    /** Writes a topology whose stack mounts files with a canary: a text, a file in a directory, and binary data. */
+    CanaryProject mountFiles(String canary) throws IOException {
+        write("main.hcl", """
+                skep { name = "fields" }
+                host "one" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                stack "app" {
+                  compose = "compose.yaml"
+                  adapt { version = 2 }
+                }
+                """);
+        write("compose.yaml", """
+                services:
+                  web:
+                    image: web:1
+                    restart: always
+                    volumes: ["./alpha/app.conf:/etc/app.conf:ro", "./alpha/site:/srv/site:ro"]
+                    configs: [data]
+                configs:
+                  data: { file: alpha/data.bin }
+                """);
+        Files.createDirectories(directory.resolve("alpha/site"));
+        write("alpha/app.conf", canary + "\r\n");
+        write("alpha/site/index.php", canary + "\n");
+        Files.writeString(directory.resolve("alpha/data.bin"), canary + "\u00ff", StandardCharsets.ISO_8859_1);
+        canaries.add(canary);
+        // Base64 spells three bytes at a time, so the start of a file is spelled the same whatever follows.
+        canaries.add(Base64.getEncoder()
+                .encodeToString(canary.substring(0, canary.length() / 3 * 3).getBytes(StandardCharsets.UTF_8)));
+        return this;
     }
 
     /** Takes the values away, as for a colleague who can read the state but does not know them. */

@@ -318,6 +318,24 @@ class CanaryTest {
     }
 
     @Test
+    void mounted_files_appear_in_no_output_page_or_file_but_the_saved_plan() throws IOException, InterruptedException {
+        CanaryProject project = new CanaryProject(directory).withState();
+        for (String canary : List.of("mounted7qx-first", "mounted7qx-other")) {
+            assertThat(failureOf(project.mountFiles(canary))).isEmpty();
+            Stream.of("", "-json ", "-html ", "-markdown ")
+                    .forEach(format -> project.run("show " + format + "next.plan"));
+        }
+        project.mountFiles("mounted7qx-third");
+        QUERIES.forEach(project::run);
+        project.readPage();
+        Stream.of("plan -json", "plan -destroy -out=destroy.plan", "show -json destroy.plan", "apply destroy.plan")
+                .forEach(project::run);
+
+        assertThat(project.takePrintedLeaks()).isEmpty();
+        assertThat(project.storedLeaks()).isNotEmpty().allMatch(leak -> leak.startsWith("next.plan: "));
+    }
+
+    @Test
     void a_key_that_leaves_a_sensitive_map_leaves_the_swarm() throws IOException {
         List<CanaryField> fields = ACCEPTED.stream()
                 .filter(field -> field.key().matches("(service|node|config|swarm)\\.labels"))

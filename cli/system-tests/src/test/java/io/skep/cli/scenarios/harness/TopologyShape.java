@@ -310,6 +310,9 @@ public record TopologyShape(
             if (settings.containsKey("page")) {
                 text.append("config \"page\" { value = \"%s\" }\n".formatted(settings.get("page")));
             }
+            if (settings.containsKey("mounted")) {
+                text.append(MountedFileStacks.block(setting("mounted")));
+            }
             if (settings.containsKey("token") || settings.containsKey("backup")) {
                 text.append("variable \"password\" { sensitive = true }\n");
             }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Guarantee 7: no secret appears in the state, the journal or a message. The secrets checked here are join tokens,
- * unlock keys and private keys.
+ * unlock keys, private keys, and the password in a shape's secret and in its mounted file.
  */
 public final class NoSecretsExposed implements Invariant {
 

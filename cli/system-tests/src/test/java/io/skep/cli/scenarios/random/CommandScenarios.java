@@ -78,7 +78,7 @@ final class CommandScenarios {
         return switch (random.nextInt(10)) {
             case 0 -> shape.with(pick(List.of("tag-web", "tag-db")), number);
             case 1 -> shape.withService("web", pick(List.of("2", "4", "5")));
-            case 2 -> shape.with("page", number);
+            case 2 -> shape.with("page", number).with("mounted", number);
             case 3 -> needsUnlockKey(shape) ? shape : shape.with("version", "28.5");
             case 4 -> shape.with("size", pick(List.of("small", "large")));
             case 5 -> shape.with("tier-" + worker, number);

@@ -28,7 +28,7 @@ final class CrowdedScenarios {
             shape = shape.with("autolock", "true");
         }
         if (random.nextInt(4) == 0) {
-            shape = shape.with("page", "1");
+            shape = shape.with("page", "1").with("mounted", "1");
         }
         List<Operation> operations = new ArrayList<>();
         for (int remaining = 2 + random.nextInt(2); remaining > 0; remaining--) {

@@ -23,10 +23,10 @@ final class LossScenarios {
     /** Returns the scenario for a seed, which is deterministic. */
     static Scenario scenario(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        TopologyShape shape = INITIAL_SHAPE.with("objects", random.nextBoolean() ? "1" : "");
+        TopologyShape shape = INITIAL_SHAPE.with("mounted", "1").with("objects", random.nextBoolean() ? "1" : "");
         List<Operation> operations = new ArrayList<>(List.of(Operation.apply(shape)));
         for (int edit = 2; edit <= 3; edit++) {
-            shape = edited(shape, random).with("page", Integer.toString(edit));
+            shape = edited(shape, random).with("page", Integer.toString(edit)).with("mounted", Integer.toString(edit));
             operations.add(random.nextInt(3) == 0 ? Operation.apply(shape) : failing(shape, random));
         }
         operations.add(Operation.apply(shape));

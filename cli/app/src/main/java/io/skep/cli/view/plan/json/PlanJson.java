@@ -21,6 +21,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.Acceptance;
+import io.skep.swarm.secret.FileEdits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -206,6 +207,15 @@ public final class PlanJson {
         Address previousAddress = plan.metadata().moves().get(change.address());
         if (previousAddress != null) {
             fields.with("previous_address", previousAddress.toString());
+        }
+        if (isPlanned) {
+            FileEdits.fromStored(plan.metadata().forecasts(), change.address())
+                    .ifPresent(edit -> fields.with(
+                            "file_edit",
+                            JsonWriter.object()
+                                    .with("path", edit.path())
+                                    .with("lines_added", edit.lines().map(FileEdits.Lines::added))
+                                    .with("lines_removed", edit.lines().map(FileEdits.Lines::removed))));
         }
         return fields.with("change", details)
                 .withIf(!actionReason.isEmpty(), "action_reason", actionReason)
