@@ -1,5 +1,6 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
@@ -36,6 +37,16 @@ public record EvaluatedBlock(
         return new EvaluatedBlock(address, body, sourceRanges, dependencies, range, others, files);
     }
 
+    /** Returns the source range of the attribute or nested block at a path, or the header's if the user did not write it. */
+    public SourceRange rangeOf(String path) {
+        return sourceRanges.getOrDefault(path, range);
+    }
+
+    /** Reports an error at the {@linkplain #rangeOf range} of a path. */
+    public void error(String path, String summary, String detail) {
+        diagnostics.error(summary, detail, rangeOf(path));
+    }
+
     /** Returns the value at one of the paths of {@link #sourceRanges}. */
     public Value valueAt(String path) {
         Value value = body;
@@ -61,5 +72,10 @@ public record EvaluatedBlock(
     /** Returns a copy with other values. */
     public EvaluatedBlock withBody(Entries other) {
         return new EvaluatedBlock(address, other, sourceRanges, dependencies, range, diagnostics, files);
+    }
+
+    /** Returns a resource with this block's address, dependencies and location. */
+    public Resource toResource(Entries spec) {
+        return new Resource(address, spec, dependencies, range.toString());
     }
 }
