@@ -104,7 +104,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
 
     /**
      * Returns the observed values. The content is taken from the spec, because it is immutable and the engine does not
-     * return a secret's data.
+     * return a secret's data. Only an earlier version of a mounted file is read from the engine.
      */
     @Override
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmContent object) {

@@ -3,6 +3,7 @@ package io.skep.swarm.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
@@ -267,11 +268,12 @@ class StackBlockTest {
     }
 
     @Test
-    void keeps_a_text_config_as_text() {
+    void keeps_a_text_config_as_sensitive_text() {
         StackFixture stack = StackFixture.of("services: { web: { image: a } }\nconfigs: { c: { file: sub/c.txt } }\n");
         stack.files.withFile("sub/c.txt", "grün");
 
-        assertThat(stack.resource("config.shop_c").spec().get("value")).isEqualTo(Values.text("grün"));
+        assertThat(stack.resource("config.shop_c").spec().get("value"))
+                .isEqualTo(MountedFiles.text("sub/c.txt", "grün"));
     }
 
     @Test
