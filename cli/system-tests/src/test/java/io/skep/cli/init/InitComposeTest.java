@@ -81,9 +81,10 @@ class InitComposeTest extends CommandFixture {
                 .containsOnlyOnce("5432");
         succeed("fmt", "-check");
         assertThat(output(0, "plan", "-full", "-out=first.plan"))
-                .contains("create table orders", "shop-postgres", "on-failure")
-                .doesNotContain("Warning", "5432", "8080");
+                .contains("shop-postgres", "on-failure")
+                .doesNotContain("Warning", "5432", "8080", "create table orders");
         succeed("apply", "first.plan");
+        assertThat(succeed("state", "list")).contains("config.shop_");
         assertThat(output(0, "plan")).contains("No changes").doesNotContain("Warning");
         assertThat(read("topology.hcl") + output(0, "show", "-json", "first.plan") + output(0, "state", "pull"))
                 .contains("POSTGRES_PASSWORD")
