@@ -23,7 +23,7 @@ final class OtherToolsHints {
     private static final String JOIN =
             "To make a host a node or change its role, put `swarm { role = \"manager\" }` or \"worker\" in its host block, and run `skep apply`. skep creates the swarm and handles the join tokens.";
     private static final String RESTART =
-            "To restart a service's tasks, set `force_update = 1` in its block, or raise that number, and run `skep apply`. In a Compose file, add or change one of its labels instead. To reboot a host, run `skep restart HOST`.";
+            "To restart a service's tasks, run `skep restart -service=SERVICE`. To reboot a host, run `skep restart HOST`.";
     private static final String VARIABLES =
             "To set variables, pass -var NAME=VALUE or -var-file=FILE, or set SKEP_VAR_name.";
 
@@ -65,6 +65,8 @@ final class OtherToolsHints {
         boolean isAboutFile = noun.matches("stacks?|(docker-)?compose");
         if (isAboutFile && verb.matches("deploy|up|create")) {
             return Optional.of(STACK);
+        } else if (isAboutFile && verb.equals("run")) {
+            return forVerb(verb);
         }
         return verb.matches("create|add|new|run|update|set") ? Optional.empty() : forVerb(verb);
     }
@@ -98,7 +100,8 @@ final class OtherToolsHints {
                         "`skep apply` installs Docker, creates the swarm and deploys the services. To write a first topology, run `skep init -example`.";
                     case "create", "add", "new", "generate" ->
                         "Add a block to the topology, and run `skep apply`. To write a first topology, run `skep init -example`.";
-                    case "run" -> APPLY + " To run a command, use `skep exec -service=SERVICE -- COMMAND`.";
+                    case "run" ->
+                        "To run a one-off command in a new container, use `skep run -service=SERVICE -- COMMAND`.";
                     case "down", "teardown", "uninstall" ->
                         "To remove everything, including the hosts that skep created, run `skep destroy`. To remove one service or stack, delete its block and run `skep apply`.";
                     case "delete", "rm", "remove", "kill", "leave" -> REMOVE;
@@ -238,6 +241,8 @@ final class OtherToolsHints {
                                 : null;
                     case "--prune", "--remove-orphans" ->
                         "`skep apply` always removes what has left the topology. Omit this flag.";
+                    case "--rm" ->
+                        command.equals("run") ? "`skep run` always removes its container. Omit this flag." : null;
                     case "--build" -> forVerb("build").orElseThrow();
                     case "--pull" -> forVerb("pull").orElseThrow();
                     case "--force-recreate", "--recreate" ->

@@ -5,6 +5,7 @@ import io.skep.cli.command.connect.ContextCommand;
 import io.skep.cli.command.connect.EnvCommand;
 import io.skep.cli.command.connect.ExecCommand;
 import io.skep.cli.command.connect.ForwardCommand;
+import io.skep.cli.command.connect.RunCommand;
 import io.skep.cli.command.connect.ScpCommand;
 import io.skep.cli.command.connect.SshCommand;
 import io.skep.cli.command.inspect.AuditCommand;
@@ -88,6 +89,7 @@ final class Subcommands {
                             new Subcommand("ssh", SshCommand::new),
                             new Subcommand("scp", ScpCommand::new),
                             new Subcommand("exec", ExecCommand::new),
+                            new Subcommand("run", RunCommand::new),
                             new Subcommand("forward", ForwardCommand::new),
                             new Subcommand("drain", DrainCommand::new),
                             new Subcommand("activate", ActivateCommand::new),

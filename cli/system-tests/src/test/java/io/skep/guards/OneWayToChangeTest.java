@@ -64,7 +64,7 @@ class OneWayToChangeTest {
                 "DefaultPreflightContext",
                 "HostAccess",
                 "io.skep.cli.machine"),
-        RUN_THE_USERS_COMMAND(calls(HostAccess.class, "connect"), "SelectedTask", "ParallelExec");
+        RUN_THE_USERS_COMMAND(calls(HostAccess.class, "connect"), "SelectedTask", "OneOffContainer", "ParallelExec");
 
         private final Predicate<JavaAccess<?>> entry;
         private final List<String> allowed;

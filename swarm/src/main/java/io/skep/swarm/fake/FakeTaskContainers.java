@@ -46,6 +46,7 @@ public final class FakeTaskContainers {
         if (path.endsWith("/json")) {
             ObjectNode container = EngineJson.object();
             container.putObject("State").put("Running", task.isPresent());
+            task.ifPresent(running -> container.put("Image", running.template().image()));
             return FakeResponse.ok(container);
         }
         task.ifPresent(running -> Optional.ofNullable(engine.swarm()).ifPresent(swarm -> swarm.signal(running.id())));

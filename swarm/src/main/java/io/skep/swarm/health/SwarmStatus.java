@@ -17,11 +17,21 @@ public record SwarmStatus(
         List<NodeStatus> nodes,
         List<ServiceStatus> services,
         List<SubnetUsage> subnets,
-        Optional<Instant> caExpiry) {
+        Optional<Instant> caExpiry,
+        List<OneOffStatus> oneOffs) {
+
+    /**
+     * A service among {@link #services} that exists only for a one-off command.
+     *
+     * @param origin the service that it is a copy of
+     */
+    public record OneOffStatus(String name, String origin, boolean abandoned) {}
+
     public SwarmStatus {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
         subnets = List.copyOf(subnets);
+        oneOffs = List.copyOf(oneOffs);
     }
 
     /** Returns the number of managers. */

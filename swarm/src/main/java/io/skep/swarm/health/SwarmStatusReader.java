@@ -7,6 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.HostEngines;
@@ -73,7 +74,11 @@ public final class SwarmStatusReader {
                 nodeStatuses(context, nodes, queryHosts),
                 serviceStatuses(context, services, tasks, nodes, backupStops, queryHosts),
                 SubnetUsage.count(networks, services, tasks),
-                CertificateExpiry.parse(reached.membership().cluster().trustRoot()));
+                CertificateExpiry.parse(reached.membership().cluster().trustRoot()),
+                OneOff.among(services).stream()
+                        .map(oneOff -> new SwarmStatus.OneOffStatus(
+                                oneOff.service().name(), oneOff.origin(), oneOff.isAbandoned(context.now())))
+                        .toList());
     }
 
     private static List<NodeStatus> nodeStatuses(ReadContext context, List<NodeView> nodes, boolean queryHosts)

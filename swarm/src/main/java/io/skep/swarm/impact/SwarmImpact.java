@@ -42,7 +42,7 @@ public record SwarmImpact(List<ServiceImpact> services, boolean complete, boolea
         Optional<Managers.SearchResult.Reached> manager = Managers.remembered(context);
         return manager.isEmpty()
                 ? Optional.empty()
-                : Optional.of(SwarmSurvey.readForPlan(manager.get().engine()));
+                : Optional.of(SwarmSurvey.readForPlan(manager.get().engine(), context.now()));
     }
 
     /** Forecasts the impact of a plan. Has no side effects. */

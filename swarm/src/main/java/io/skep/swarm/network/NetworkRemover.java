@@ -12,6 +12,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -72,6 +73,7 @@ final class NetworkRemover {
                             .map(SwarmNetwork::id)
                             .filter(shouldRemove)
                             .toList();
+                    OneOff.removeAbandoned(manager, context);
                     for (String id : ids) {
                         delete(manager, id, detached);
                     }
@@ -113,10 +115,10 @@ final class NetworkRemover {
         if (!service.find()) {
             return inUse ? new RemoteException(ErrorText.of(error), /* retryable= */ true, error) : error;
         }
-        String name = SwarmService.find(manager, service.group(1))
-                .map(SwarmService::name)
-                .orElse(service.group(1));
-        return new RemoteException(ErrorText.of(error).replace(service.group(1), name), inUse && !detached, error);
+        Optional<SwarmService> user = SwarmService.find(manager, service.group(1));
+        String name = user.map(SwarmService::name).orElse(service.group(1));
+        boolean mayLeave = !detached || user.filter(OneOff::is).isPresent();
+        return new RemoteException(ErrorText.of(error).replace(service.group(1), name), inUse && mayLeave, error);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.HashSet;
@@ -95,6 +96,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
                         context.note(
                                 "waiting, because " + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
                     }
+                    OneOff.removeAbandoned(manager, context);
                     throw new RemoteException(ErrorText.of(error), /* retryable= */ true, error);
                 }
             }

@@ -20,6 +20,7 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.placement.TaskSpread;
+import io.skep.swarm.service.task.ServiceLookup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -116,16 +117,15 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
         if (requested.isEmpty()) {
             return managed;
         }
+        ServiceLookup lookup = new ServiceLookup(List.copyOf(services.values()));
         List<Address> selected = new ArrayList<>();
-        for (String name : requested) {
+        for (String argument : requested) {
+            String name = lookup.require(argument).name();
             selected.add(managed.stream()
-                    .filter(candidate -> candidate.toString().equals(name)
-                            || ObjectNames.dockerName(candidate).equals(name))
+                    .filter(candidate -> ObjectNames.dockerName(candidate).equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new UserError(
-                            services.containsKey(name)
-                                    ? "Cannot rebalance service " + name + " because skep does not manage it."
-                                    : "Service " + name + " does not exist.")));
+                    .orElseThrow(() ->
+                            new UserError("Cannot rebalance service " + name + " because skep does not manage it.")));
         }
         return selected.stream().distinct().toList();
     }

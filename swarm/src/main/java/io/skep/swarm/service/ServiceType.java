@@ -291,23 +291,16 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
-        return Map.of(
-                "CreateService",
-                CreateService.class,
-                "UpdateService",
-                UpdateService.class,
-                "ConvergeService",
-                ConvergeService.class,
-                "AwaitScheduledRun",
-                AwaitScheduledRun.class,
-                "RespreadService",
-                RespreadService.class,
-                "PruneImages",
-                PruneImages.class,
-                "CheckServiceImage",
-                CheckServiceImage.class,
-                "RemoveService",
-                RemoveService.class);
+        return Map.ofEntries(
+                Map.entry("CreateService", CreateService.class),
+                Map.entry("UpdateService", UpdateService.class),
+                Map.entry("ConvergeService", ConvergeService.class),
+                Map.entry("AwaitScheduledRun", AwaitScheduledRun.class),
+                Map.entry("RespreadService", RespreadService.class),
+                Map.entry("RestartService", RestartService.class),
+                Map.entry("PruneImages", PruneImages.class),
+                Map.entry("CheckServiceImage", CheckServiceImage.class),
+                Map.entry("RemoveService", RemoveService.class));
     }
 
     /**

@@ -104,7 +104,7 @@ class StatusCalculationsTest {
                         "",
                         Optional.empty()))
                 .toList();
-        return new SwarmStatus("id", "n0", nodes, List.of(), List.of(), Optional.empty());
+        return new SwarmStatus("id", "n0", nodes, List.of(), List.of(), Optional.empty(), List.of());
     }
 
     private static String task(String desired, String node, String address) {

@@ -38,9 +38,7 @@ public record SelectedTask(HostAccess access, TaskInfo task, Address host) {
             throws RemoteException, InterruptedException {
         TaskListing listing = TaskListing.read(access.readContext())
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
-        String name = TaskFilter.findService(listing.services(), service)
-                .orElseThrow(() -> new UserError("Service " + service + " does not exist. Available services: "
-                        + String.join(", ", listing.services()) + "."));
+        String name = listing.lookup().require(service).name();
         SortedSet<Address> hosts = hostName.map(only -> HostLookup.resolve(access.readContext(), List.of(only)))
                 .orElseGet(TreeSet::new);
         TaskFilter filter = new TaskFilter(new TreeSet<>(List.of(name)), hosts);

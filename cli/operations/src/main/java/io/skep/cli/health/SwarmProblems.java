@@ -2,6 +2,7 @@ package io.skep.cli.health;
 
 import static io.skep.provision.problem.Problem.manual;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.problem.Problem;
@@ -12,6 +13,7 @@ import io.skep.swarm.health.NodeStatus;
 import io.skep.swarm.health.SubnetUsage;
 import io.skep.swarm.health.SwarmStatus;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +39,13 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
                 unmanagedNodes.forEach(node -> problems.add(unmanaged(node)));
             }
             problems.addAll(sharedHostnames(swarm));
-            Set<String> changing = servicesBeingChanged();
+            Set<String> changing = new HashSet<>(servicesBeingChanged());
+            for (SwarmStatus.OneOffStatus oneOff : swarm.oneOffs()) {
+                changing.add(oneOff.name());
+                if (oneOff.abandoned()) {
+                    problems.add(abandoned(oneOff));
+                }
+            }
             swarm.services().stream()
                     .filter(service -> !changing.contains(service.name()))
                     .forEach(service -> ServiceCondition.problemOf(service).ifPresent(problems::add));
@@ -46,6 +54,15 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
                     .forEach(subnet -> problems.add(nearlyFull(subnet)));
         });
         return problems;
+    }
+
+    private static Problem abandoned(SwarmStatus.OneOffStatus oneOff) {
+        return Problem.warning(
+                "service",
+                Subject.of(SubjectKind.SERVICE, oneOff.name()),
+                "Service " + oneOff.name() + " is left over from `skep run -service=" + oneOff.origin() + "`",
+                "that skep has ended, and its command may still be running",
+                List.of(NextStep.skep("run", "-clean")));
     }
 
     private static boolean isNearlyFull(SubnetUsage subnet) {

@@ -41,7 +41,7 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         Managers.SearchResult.Reached reached =
                 Managers.require(context).orElseThrow(() -> new UserError("There is no swarm to back up."));
         EngineReader manager = reached.engine();
-        SwarmSurvey survey = SwarmSurvey.read(manager);
+        SwarmSurvey survey = SwarmSurvey.read(manager, context.now());
         List<NodeView> nodes = survey.nodes();
         List<NodeView> managers = nodes.stream().filter(NodeView::isRaftMember).toList();
         Map<Address, NodeView> candidates = reachableManagers(context, managers);

@@ -26,8 +26,8 @@ public record TaskSurvey(SwarmSurvey swarm, List<ReplicaStatus> replicated) {
     private static Optional<TaskSurvey> read(ReadContext context) throws RemoteException, InterruptedException {
         boolean hasLeader = context.observed(Cluster.ADDRESS) instanceof Observed.Present;
         return hasLeader && Managers.find(context) instanceof Managers.SearchResult.Reached manager
-                ? Optional.of(
-                        new TaskSurvey(SwarmSurvey.read(manager.engine()), ReplicaStatus.of(manager.engine(), context)))
+                ? Optional.of(new TaskSurvey(
+                        SwarmSurvey.read(manager.engine(), context.now()), ReplicaStatus.of(manager.engine(), context)))
                 : Optional.empty();
     }
 

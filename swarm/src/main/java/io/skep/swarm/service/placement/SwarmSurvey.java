@@ -3,8 +3,10 @@ package io.skep.swarm.service.placement;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,13 +32,14 @@ public record SwarmSurvey(
             Set.of("assigned", "accepted", "preparing", "ready", "starting", "running");
 
     /** Reads the nodes, the services and the tasks. */
-    public static SwarmSurvey read(EngineReader manager) throws RemoteException, InterruptedException {
-        return withoutTasks(manager).withTasks(manager);
+    public static SwarmSurvey read(EngineReader manager, Instant now) throws RemoteException, InterruptedException {
+        return withoutTasks(manager, now).withTasks(manager);
     }
 
     /** Reads the tasks, whose list is by far the longest, only if a plan needs more than the constraints tell. */
-    public static SwarmSurvey readForPlan(EngineReader manager) throws RemoteException, InterruptedException {
-        SwarmSurvey survey = withoutTasks(manager);
+    public static SwarmSurvey readForPlan(EngineReader manager, Instant now)
+            throws RemoteException, InterruptedException {
+        SwarmSurvey survey = withoutTasks(manager, now);
         // A task can be on a node that its constraints rule out if the node is paused, or if an update is unfinished.
         boolean needsTasks =
                 survey.nodes.stream().anyMatch(node -> node.availability().equals("pause"))
@@ -47,8 +50,14 @@ public record SwarmSurvey(
         return needsTasks ? survey.withTasks(manager) : survey;
     }
 
-    private static SwarmSurvey withoutTasks(EngineReader manager) throws RemoteException, InterruptedException {
-        return new SwarmSurvey(manager.nodes(), SwarmService.list(manager), Optional.empty(), Map.of());
+    /** A one-off command that still has its skep counts as a service, so that an impact names it. */
+    private static SwarmSurvey withoutTasks(EngineReader manager, Instant now)
+            throws RemoteException, InterruptedException {
+        List<NodeView> nodes = manager.nodes();
+        List<SwarmService> services = SwarmService.listWithOneOffs(manager).stream()
+                .filter(service -> !OneOff.is(service) || !new OneOff(service).isAbandoned(now))
+                .toList();
+        return new SwarmSurvey(nodes, services, Optional.empty(), Map.of());
     }
 
     private SwarmSurvey withTasks(EngineReader manager) throws RemoteException, InterruptedException {

@@ -12,6 +12,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -58,7 +59,7 @@ public final class ContentInUse implements PlanCheck {
                 .collect(Collectors.toSet());
         return context.survey(SwarmSurvey.class).stream()
                 .flatMap(survey -> survey.services().stream())
-                .filter(service -> !managed.contains(service.name()))
+                .filter(service -> !managed.contains(service.name()) && !OneOff.is(service))
                 .toList();
     }
 

@@ -72,15 +72,19 @@ public final class ServiceLogs {
     /** Streams the logs until they end. In follow mode they end only when the service is removed. */
     public void stream() throws RemoteException, InterruptedException {
         boolean firstAttempt = true;
+        String name = request.service();
         while (true) {
             Map<String, Instant> alreadyDelivered = Map.copyOf(lastDelivered);
             try {
                 EngineReader manager = Managers.require(context)
                         .orElseThrow(() -> new UserError("Cannot read service logs because the swarm does not exist."))
                         .engine();
-                Optional<SwarmService> service = SwarmService.find(manager, request.service());
+                if (firstAttempt) {
+                    name = lookUp(manager);
+                }
+                Optional<SwarmService> service = SwarmService.find(manager, name);
                 if (service.isEmpty()) {
-                    handleMissingService(firstAttempt);
+                    listener.onNotice("service " + name + " was removed");
                     return;
                 }
                 streamFrom(manager, service.get(), alreadyDelivered);
@@ -107,12 +111,13 @@ public final class ServiceLogs {
         }
     }
 
-    private void handleMissingService(boolean firstAttempt) {
-        if (firstAttempt) {
-            throw new UserError(
-                    "Service " + request.service() + " does not exist. Run `skep ps` to list the services.");
-        }
-        listener.onNotice("service " + request.service() + " was removed");
+    /** Returns the service's name in the swarm. Like {@code docker service logs}, this also accepts an ID. */
+    private String lookUp(EngineReader manager) throws RemoteException, InterruptedException {
+        ServiceLookup lookup = ServiceLookup.read(manager);
+        String argument = request.service();
+        boolean isId = lookup.find(argument).isEmpty()
+                && lookup.services().stream().anyMatch(service -> service.id().startsWith(argument));
+        return isId ? argument : lookup.require(argument).name();
     }
 
     private void recordInterruption(String reason) throws RemoteException {

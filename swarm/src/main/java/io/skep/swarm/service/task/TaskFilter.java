@@ -4,7 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.HostLookup;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,25 +30,18 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
         SortedSet<Address> hosts = new TreeSet<>();
         Collection<Address> knownHosts = context.outputs(Kinds.HOST).keySet();
         for (String arg : args) {
-            Optional<String> service = findService(listing.services(), arg);
+            Optional<Address> host = HostLookup.find(context, arg);
+            // A host's own name comes before a service's short one.
+            Optional<SwarmService> service = host.isPresent()
+                    ? listing.lookup().byNameOrAddress(arg)
+                    : listing.lookup().find(arg);
             if (service.isPresent()) {
-                services.add(service.get());
+                services.add(service.get().name());
             } else {
-                hosts.add(
-                        HostLookup.find(context, arg).orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
+                hosts.add(host.orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
             }
         }
         return new TaskFilter(services, hosts);
-    }
-
-    /** Finds a service by its name in the swarm or, failing that, by its address. */
-    public static Optional<String> findService(Collection<String> services, String arg) {
-        if (services.contains(arg)) {
-            return Optional.of(arg);
-        }
-        return arg.contains("service.")
-                ? Optional.of(ObjectNames.dockerName(Address.parse(arg))).filter(services::contains)
-                : Optional.empty();
     }
 
     private static UserError notFound(String arg, Collection<String> services, Collection<Address> hosts) {

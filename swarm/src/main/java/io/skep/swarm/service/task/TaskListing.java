@@ -4,7 +4,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
@@ -21,15 +20,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * All tasks known to the managers, including task history, and the names of all services.
+ * All tasks known to the managers, including task history, and all services.
  *
- * @param services the sorted service names
+ * @param lookup the services
  * @param tasks the tasks sorted by service and slot, newest first within each slot
  */
-public record TaskListing(List<String> services, List<TaskInfo> tasks) {
+public record TaskListing(ServiceLookup lookup, List<TaskInfo> tasks) {
     public TaskListing {
-        services = List.copyOf(services);
         tasks = List.copyOf(tasks);
+    }
+
+    /** Returns the sorted names of the services. */
+    public List<String> services() {
+        return lookup.names();
     }
 
     /** Reads the tasks from any manager, or returns empty if there is no swarm. Fails if no manager responds. */
@@ -44,7 +47,8 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     public static TaskListing read(ReadContext context, EngineReader manager)
             throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
-        SwarmService.list(manager).forEach(service -> services.put(service.id(), service.name()));
+        ServiceLookup lookup = ServiceLookup.read(manager);
+        lookup.services().forEach(service -> services.put(service.id(), service.name()));
         SortedMap<String, String> nodes = new TreeMap<>();
         manager.nodes().forEach(node -> nodes.put(node.id(), node.hostname()));
         Map<String, Address> nodesById = NodeOutputs.nodesById(context);
@@ -57,7 +61,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
                 .thenComparing(TaskInfo::hostName)
                 .thenComparing(task -> task.since().orElse(Instant.EPOCH), Comparator.reverseOrder())
                 .thenComparing(TaskInfo::id));
-        return new TaskListing(services.values().stream().sorted().toList(), tasks);
+        return new TaskListing(lookup, tasks);
     }
 
     private static TaskInfo toTaskInfo(

@@ -14,6 +14,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
@@ -64,11 +65,39 @@ public final class VolumeGate {
         this.context = context;
         this.names = names;
         this.generation = generation;
-        this.services = Managers.execute(context, SwarmService::list).stream()
+        List<SwarmService> all = Managers.execute(context, SwarmService::listWithOneOffs);
+        for (OneOff oneOff : OneOff.among(all)) {
+            if (mounted(oneOff.service()).findAny().isPresent()) {
+                removeIfAbandoned(oneOff);
+            }
+        }
+        this.services = all.stream()
+                .filter(service -> !OneOff.is(service))
                 .filter(service -> mounted(service)
                         .anyMatch(name -> ServiceType.isManaged(context, service)
                                 || service.template().constraints().contains(LocalVolumeSpec.constraint(name))))
                 .toList();
+    }
+
+    /** Only the end of its lease shows whether a one-off command still has its skep. If it has, it stays a user of the volume. */
+    private void removeIfAbandoned(OneOff oneOff) throws RemoteException, InterruptedException {
+        if (!oneOff.isAbandoned(context.now())) {
+            context.sleep(OneOff.LEASE.plusSeconds(1));
+        }
+        if (Managers.execute(context, manager -> OneOff.removeAbandoned(manager, context))
+                .contains(oneOff.service().name())) {
+            context.poll(
+                    STOP_TIMEOUT,
+                    oneOff.service().name() + " still runs",
+                    () -> Managers.execute(context, SwarmTask::list).stream()
+                            .filter(task ->
+                                    task.serviceId().equals(oneOff.service().id()) && task.isRunning())
+                            .filter(task -> NodeOutputs.answeringNodeWithId(context, task.nodeId())
+                                    .isPresent())
+                            .toList(),
+                    List::isEmpty,
+                    SwarmTask::describe);
+        }
     }
 
     /** Returns the hosts whose nodes have a volume's gate. */

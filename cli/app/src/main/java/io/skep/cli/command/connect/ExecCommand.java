@@ -1,13 +1,10 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.SelectedTask;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.StandardOutput;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
-import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.apply.ParallelExec;
 import io.skep.plans.core.refresh.HostAccess;
@@ -16,18 +13,11 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.LineAssembler;
-import io.skep.swarm.engineapi.MultiplexedStream.Channel;
-import io.skep.swarm.engineapi.MultiplexedStream.FrameListener;
 import io.skep.swarm.manager.HostLookup;
-import io.skep.swarm.service.task.ContainerCommand;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -97,9 +87,7 @@ public final class ExecCommand extends TopologyCommand {
             throw new UserError(
                     "-tty opens a terminal in a task. Run `skep exec -service=SERVICE -tty -- COMMAND`. For a shell on a host, run `skep ssh HOST`.");
         }
-        if (tty && options.output().json()) {
-            throw new UserError("-tty cannot be combined with -json. To pass input without a terminal, use -stdin.");
-        }
+        TaskCommand inTask = new TaskCommand(skep().context(), options.output().json(), stdin, tty);
         if (service != null && (all || hostNames.size() > 1)) {
             throw new UserError(
                     "-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
@@ -109,7 +97,7 @@ public final class ExecCommand extends TopologyCommand {
             throw new UserError("Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
         int exitCode = SwarmQuery.run(
-                options, (_, access) -> service == null ? runOnHosts(access) : runInTask(access, service));
+                options, (_, access) -> service == null ? runOnHosts(access) : runInTask(access, service, inTask));
         // If input is piped but -stdin is not set, only print a note. skep may be running inside a shell loop such as
         // `while read`, which owns that input, so skep must neither consume the input nor fail.
         if (!stdin && hasPipedInput()) {
@@ -162,52 +150,12 @@ public final class ExecCommand extends TopologyCommand {
         return results.stream().allMatch(ParallelExec.ExecResult::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    private ExitCode runInTask(HostAccess access, String serviceName) throws RemoteException, InterruptedException {
+    private ExitCode runInTask(HostAccess access, String serviceName, TaskCommand inTask)
+            throws RemoteException, InterruptedException {
         SelectedTask target = SelectedTask.candidates(
                         access, serviceName, hostNames.stream().findFirst())
                 .getFirst();
-        EngineApi engine = target.engine();
-        Optional<InputStream> input = Optional.of(skep().context().in()).filter(_ -> stdin);
-        ContainerCommand inContainer = new ContainerCommand(target.task().containerId(), command, input);
-        Optional<StandardOutput> screen = tty ? screen() : Optional.empty();
-        ExecReporter reporter =
-                ExecReporter.of(skep().context(), options.output().json());
-        reporter.reportTaskLocation(target.location());
-        LineAssembler lines = new LineAssembler(
-                (channel, line) -> reporter.printTaskLine(target.host().label(), channel != Channel.OUT, line));
-        try {
-            taskExitCode = screen.isPresent()
-                    ? TaskConsole.run(inContainer, engine, screen.get())
-                    : inContainer.run(engine, withExactOutput(lines));
-        } finally {
-            lines.finish();
-        }
-        reporter.reportTaskResult(target.location(), taskExitCode);
+        taskExitCode = inTask.run(target, command);
         return taskExitCode == 0 || tty ? ExitCode.SUCCESS : ExitCode.FAILED;
-    }
-
-    /** Returns where a terminal's output goes. Piped input gets no terminal, which would echo and alter it. */
-    private Optional<StandardOutput> screen() {
-        CommandContext context = skep().context();
-        if (context.terminal().apply(/* noColor */ true).interactiveInput()
-                && EscapingWriter.unescaped(context.dataOut()) instanceof StandardOutput screen) {
-            return Optional.of(screen);
-        }
-        err().println("Standard input is not a terminal, so the command runs without one.");
-        return Optional.empty();
-    }
-
-    /** A file or a pipe gets the command's standard output byte for byte, because it may be a dump or an archive. */
-    private FrameListener withExactOutput(LineAssembler lines) {
-        if (options.output().json() || !(skep().context().dataOut() instanceof StandardOutput out)) {
-            return lines;
-        }
-        return (channel, bytes) -> {
-            if (channel == Channel.OUT) {
-                out.writeBytes(bytes);
-            } else {
-                lines.onFrame(channel, bytes);
-            }
-        };
     }
 }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         footer = {"  skep forward db 5432", "  skep forward web 8080:80 :9090"})
 @UsesFlags({})
 public final class ForwardCommand extends TopologyCommand {
-    @Parameters(index = "0", paramLabel = "SERVICE", description = "Service name or resource address.")
+    @Parameters(index = "0", paramLabel = "SERVICE", description = "Service name, Compose name or resource address.")
     private String service = "";
 
     @Parameters(

@@ -10,9 +10,6 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.task.ServiceLogs;
 import java.io.PrintWriter;
 import java.time.DateTimeException;
@@ -36,7 +33,7 @@ import picocli.CommandLine.Parameters;
         footer = "  skep logs web -follow -tail=20")
 @UsesFlags({})
 public final class LogsCommand extends TopologyCommand {
-    @Parameters(paramLabel = "SERVICE", description = "Service name or resource address.")
+    @Parameters(paramLabel = "SERVICE", description = "Service name, Compose name or resource address.")
     private String service = "";
 
     @Option(
@@ -67,11 +64,9 @@ public final class LogsCommand extends TopologyCommand {
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
         Pace clock = session.skep().context().clock();
         Optional<Instant> start = Optional.ofNullable(since).map(value -> parseSince(value, clock.now()));
-        String name =
-                service.startsWith(Kinds.SERVICE + ".") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
 
-        ServiceLogs.LogRequest request = new ServiceLogs.LogRequest(name, follow, tailLimit, start);
+        ServiceLogs.LogRequest request = new ServiceLogs.LogRequest(service, follow, tailLimit, start);
         new ServiceLogs(access.readContext(), clock, request, new LogOutput(printer(), out(), err(), timestamps))
                 .stream();
         return ExitCode.SUCCESS;

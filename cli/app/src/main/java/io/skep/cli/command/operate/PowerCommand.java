@@ -22,10 +22,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.service.RestartService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +45,7 @@ public abstract class PowerCommand extends TopologyCommand {
     boolean all;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean autoApprove;
+    boolean autoApprove;
 
     /**
      * What one of these commands does, with its flags.
@@ -189,22 +192,63 @@ public abstract class PowerCommand extends TopologyCommand {
         }
     }
 
-    /** Drains and reboots hosts, in the order of an upgrade. */
+    /** Drains and reboots hosts in the order of an upgrade, or replaces the tasks of a service. */
     @Command(
             name = "restart",
             description = {
-                "Drain and reboot hosts, in the order of an upgrade.",
-                "Waits for the services to recover before the next host. A host that was drained stays drained.",
+                "Drain and reboot hosts, or restart a service's tasks.",
+                "Hosts restart in the order of an upgrade. Waits for the services to recover before the next host. A host that was drained stays drained.",
                 "A node that does not answer counts against upgrade.batch, but one host can always restart.",
                 "Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."
             },
-            footer = "  skep restart worker-1 worker-2")
+            footer = {"  skep restart worker-1 worker-2", "  skep restart -service=web"})
     public static final class Restart extends PowerCommand {
         @Option(names = "--force", description = "Restart even if services lose tasks until the host is back.")
         private boolean force;
 
+        @Option(
+                names = "--service",
+                paramLabel = "SERVICE",
+                description =
+                        "Replace this service's tasks, following its update settings, instead of rebooting hosts.")
+        private @Nullable String service;
+
         @Mixin
         private final PreflightOption preflight = new PreflightOption();
+
+        @Override
+        public Integer call() throws Exception {
+            String name = service;
+            if (name == null) {
+                return super.call();
+            }
+            if (force || !hostArguments().isEmpty()) {
+                throw new UserError("-service restarts tasks, so it cannot be combined with hosts, -all or -force.");
+            }
+            return CommandRun.run(options, /* mayAsk= */ !autoApprove, run -> restartService(run, name));
+        }
+
+        private ExitCode restartService(CommandRun run, String name) throws InterruptedException {
+            AppliedCluster cluster = run.refresh();
+            Optional<RestartService> step;
+            try {
+                step = RestartService.of(cluster, name);
+            } catch (RemoteException e) {
+                throw new UserError("Nothing was changed: " + e.getMessage(), e);
+            }
+            if (step.isEmpty()) {
+                run.print("No changes. Service " + name + " is scaled to zero, so it has no task to restart.");
+                return ExitCode.SUCCESS;
+            }
+            String subject = "Service " + step.get().dockerName();
+            NextStep resume = NextStep.skep("restart", "-service=" + name);
+            return run.complete(
+                    cluster,
+                    ChosenSteps.inOrder(List.of(step.get())),
+                    run.confirmation(subject + " will be restarted. Continue?", resume, autoApprove),
+                    resume,
+                    () -> subject + " is restarted.");
+        }
 
         @Override
         PreflightOption preflight() {

@@ -33,7 +33,8 @@ public final class RebalanceCommand extends TopologyCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "SERVICE",
-            description = "Service names or resource addresses. Default: all services that skep manages.")
+            description =
+                    "Service names, Compose names or resource addresses. Default: all services that skep manages.")
     private final List<String> services = new ArrayList<>();
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")

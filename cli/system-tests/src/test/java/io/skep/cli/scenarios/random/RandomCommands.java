@@ -112,7 +112,14 @@ public final class RandomCommands {
                         "rebalance" + APPROVED);
             case 3, 4 -> List.of("stop " + hosts + APPROVED, "start " + hosts + APPROVED);
             case 5 -> List.of("stop -all" + APPROVED, "start -all" + APPROVED, "swarm unlock");
-            case 6, 7, 8 -> List.of("restart " + hosts + force + APPROVED);
+            case 6, 7 -> List.of("restart " + hosts + force + APPROVED);
+            case 8 ->
+                List.of("restart "
+                        + (shape.services().isEmpty()
+                                ? hosts + force
+                                : "-service="
+                                        + pick(List.copyOf(shape.services().keySet())))
+                        + APPROVED);
             case 9 -> List.of("restart -all" + force + APPROVED);
             case 10, 11 -> List.of("swarm backup" + sometimes(" -without-majority", 2));
             case 12 -> List.of(pick(List.of("restart " + hosts + force, "activate " + hosts, "swarm recover")));

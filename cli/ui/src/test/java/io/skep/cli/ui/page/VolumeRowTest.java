@@ -41,7 +41,7 @@ class VolumeRowTest {
         TaskInfo task = new TaskInfo("t", "db", 1, "b", B, "running", "running", Optional.empty(), "", "db:1", "");
         SwarmOverview swarm = new SwarmOverview(
                 Address.parse("host.a"),
-                new SwarmStatus("s", "a", List.of(), List.of(), List.of(), Optional.empty()),
+                new SwarmStatus("s", "a", List.of(), List.of(), List.of(), Optional.empty(), List.of()),
                 List.of(task),
                 Map.of(),
                 Map.of(),
