@@ -11,6 +11,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.NetworkType;
@@ -48,7 +49,8 @@ public final class PlacementWarnings implements PlanCheck {
                 swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
         for (ServiceForecast forecast : swarm.services()) {
             ServiceImpact impact = forecast.impact();
-            if (impact.effects().contains(TaskStop.REMOVE) || (dissolved && !impact.managed())) {
+            boolean isOneOff = !impact.managed() && impact.service().name().startsWith(OneOff.NAME_PREFIX);
+            if (impact.effects().contains(TaskStop.REMOVE) || (dissolved && !impact.managed()) || isOneOff) {
                 continue;
             }
             String service = impact.managed()

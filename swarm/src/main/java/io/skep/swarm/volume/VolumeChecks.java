@@ -14,6 +14,7 @@ import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -250,7 +251,10 @@ public final class VolumeChecks implements PlanCheck {
             group.volumes()
                     .forEach((volume, spec) -> VolumeSurvey.of(context)
                             .on(routes.holderOf(volume), spec.name())
-                            .map(answer -> answer.usersOtherThan(services))
+                            // The move itself finds out whether a one-off command still has its skep.
+                            .map(answer -> answer.usersOtherThan(services).stream()
+                                    .filter(user -> !user.startsWith(OneOff.NAME_PREFIX))
+                                    .toList())
                             .filter(others -> !others.isEmpty())
                             .ifPresent(others -> found.add(error(
                                     "Volume cannot be moved",

@@ -21,6 +21,9 @@ public record OneOff(SwarmService service) {
     /** Covers several missed renewals, and is well below the time for which an apply retries a removal. */
     public static final Duration LEASE = Duration.ofSeconds(30);
 
+    /** Begins the name of the service, and so of its container. */
+    public static final String NAME_PREFIX = "skep-run-";
+
     private static final String ORIGIN_LABEL = OwnerLabels.PREFIX + "one_off";
     private static final String EXPIRY_LABEL = OwnerLabels.PREFIX + "one_off.expires";
 

@@ -67,7 +67,7 @@ public record OneOffSpec(SwarmService origin, String name, String nodeId, IdlePr
     /** Returns a spec with a new name, which nobody else resolves in DNS. */
     public static OneOffSpec of(SwarmService origin, String nodeId, IdleProcess idle) {
         String suffix = "-" + UUID.randomUUID().toString().substring(0, 8);
-        String prefix = "skep-run-" + origin.name();
+        String prefix = OneOff.NAME_PREFIX + origin.name();
         return new OneOffSpec(
                 origin,
                 prefix.substring(0, Math.min(prefix.length(), MAX_NAME_LENGTH - suffix.length())) + suffix,

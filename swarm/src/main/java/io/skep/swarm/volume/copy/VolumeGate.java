@@ -52,6 +52,7 @@ public final class VolumeGate {
     private final ApplyContext context;
     private final List<String> names;
     private final List<SwarmService> services;
+    private final List<String> removedOneOffs = new ArrayList<>();
     private long generation;
 
     /**
@@ -84,8 +85,8 @@ public final class VolumeGate {
         if (!oneOff.isAbandoned(context.now())) {
             context.sleep(OneOff.LEASE.plusSeconds(1));
         }
-        if (Managers.execute(context, manager -> OneOff.removeAbandoned(manager, context))
-                .contains(oneOff.service().name())) {
+        removedOneOffs.addAll(Managers.execute(context, manager -> OneOff.removeAbandoned(manager, context)));
+        if (removedOneOffs.contains(oneOff.service().name())) {
             context.poll(
                     STOP_TIMEOUT,
                     oneOff.service().name() + " still runs",
@@ -155,7 +156,8 @@ public final class VolumeGate {
     /** Fails if a container that closing the gate would not stop has the volume open. */
     void requireNoOtherUsers(VolumeCopy copy, VolumeCopy.Answer measured) throws RemoteException {
         List<String> others = measured.usersOtherThan(
-                services.stream().map(SwarmService::name).toList());
+                Stream.concat(services.stream().map(SwarmService::name), removedOneOffs.stream())
+                        .toList());
         if (!others.isEmpty()) {
             throw new RemoteException(
                             copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage",

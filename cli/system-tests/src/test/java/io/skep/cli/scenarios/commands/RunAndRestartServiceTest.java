@@ -178,7 +178,7 @@ class RunAndRestartServiceTest extends FleetFixture {
         leaveBehind("db");
         edit("host = host.w", "host = host.m");
 
-        succeed("apply", "-auto-approve");
+        assertThat(succeed("apply", "-auto-approve")).doesNotContain("no-suitable-node");
 
         assertThat(oneOffs()).isEmpty();
     }
