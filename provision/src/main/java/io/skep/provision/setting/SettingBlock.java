@@ -12,7 +12,6 @@ import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -100,7 +99,7 @@ public final class SettingBlock implements BlockType {
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
             if (!MAY_BE_SENSITIVE.contains(field) && FutureSecrets.usesSecret(value)) {
-                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
+                block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, block.rangeOf(field)));
             }
         });
         // Reject "hosts" if it uses an output of skep's own resources, such as host.web.address,
@@ -117,7 +116,7 @@ public final class SettingBlock implements BlockType {
                             .with(DiagnosticKind.VALUE_UNKNOWN));
         }
         if (block.diagnostics().hasErrors()) {
-            return List.of(resource(block, spec));
+            return List.of(block.toResource(spec));
         }
         if (kind.has(Trait.NAMED) && !spec.entries().containsKey("name")) {
             spec = spec.with("name", Values.text(defaultName(block.address())));
@@ -132,20 +131,10 @@ public final class SettingBlock implements BlockType {
         FirewallBlock.problems(spec).forEach(problem -> problems.putIfAbsent("allow", problem + "."));
         HostSettings.findInvalidSelector(fields.hosts().orElse(List.of()))
                 .ifPresent(problem -> problems.put(SettingControls.HOSTS, problem));
-        problems.forEach(
-                (field, problem) -> block.diagnostics().error("Invalid " + name(), problem, range(block, field)));
+        problems.forEach((field, problem) -> block.error(field, "Invalid " + name(), problem));
         found.warnings()
                 .forEach((field, problem) -> block.diagnostics()
-                        .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(range(block, field), problem)));
-        return List.of(resource(block, spec));
-    }
-
-    private static Resource resource(EvaluatedBlock block, Entries spec) {
-        return new Resource(
-                block.address(), spec, block.dependencies(), block.range().toString());
-    }
-
-    private static SourceRange range(EvaluatedBlock block, String field) {
-        return block.sourceRanges().getOrDefault(field, block.range());
+                        .add(SettingWarnings.WRONG_SCRIPT_ENCODING.at(block.rangeOf(field), problem)));
+        return List.of(block.toResource(spec));
     }
 }

@@ -143,15 +143,12 @@ public final class VolumeBlock implements BlockType {
             invalid(block, "name", NAME_RULE + " Set \"name\".");
         }
         Address host = volume.hostAddress();
-        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        dependencies.addAll(List.of(host, host.engine(), host.node(), Cluster.ADDRESS));
-        List<Resource> resources = new ArrayList<>(List.of(
-                new Resource(block.address(), spec, dependencies, block.range().toString())));
+        List<Resource> resources = new ArrayList<>();
+        resources.add(block.toResource(spec).dependingOn(List.of(host, host.engine(), host.node(), Cluster.ADDRESS)));
         if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
 
             BackupSpec.problems(backup)
-                    .forEach((field, problem) ->
-                            ClusterBlock.error(block, Kinds.BACKUP + "." + field, "Invalid backup", problem));
+                    .forEach((field, problem) -> block.error(Kinds.BACKUP + "." + field, "Invalid backup", problem));
             SortedSet<Address> needed = new TreeSet<>(block.dependencies());
             needed.addAll(List.of(host, block.address()));
             resources.add(new Resource(
@@ -160,9 +157,7 @@ public final class VolumeBlock implements BlockType {
                             .with(Kinds.VOLUME, Values.text(volume.name()))
                             .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue()),
                     needed,
-                    block.sourceRanges()
-                            .getOrDefault(Kinds.BACKUP, block.range())
-                            .toString()));
+                    block.rangeOf(Kinds.BACKUP).toString()));
         }
         return resources;
     }
@@ -172,6 +167,6 @@ public final class VolumeBlock implements BlockType {
     }
 
     private static void invalid(EvaluatedBlock block, String field, String detail) {
-        ClusterBlock.error(block, field, "Invalid volume", detail);
+        block.error(field, "Invalid volume", detail);
     }
 }

@@ -5,12 +5,10 @@ import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.Collections;
@@ -95,9 +93,7 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
     private Optional<Deferral> needsDependency(Change change) {
         Address address = change.address();
         Entries spec = context.spec(address).orElse(Entries.NONE);
-        List<Address> unknown = OpaqueValues.origins(List.of(spec)).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .toList();
+        List<Address> unknown = Address.originsOf(spec).toList();
         return context.dependencies(address).stream()
                 .filter(deferred::containsKey)
                 .filter(dependency -> unknown.contains(dependency) || holdsBack(dependency, hostsOf(address, spec)))
@@ -141,9 +137,9 @@ public record Needs(PlanInputs inputs, PlanContext context, Map<Address, Change>
     }
 
     private boolean isReplacedWith(ResourceState user, Address dependency) {
-        Resource stored = new Resource(user.address(), user.spec(), user.dependencies(), /* location= */ "");
+
         return Sequencing.of(inputs.types().of(dependency)).replacesDependents()
-                && inputs.types().of(user.address()).coupling(stored, dependency) == Coupling.REPLACED;
+                && inputs.types().of(user.address()).coupling(user.toResource(), dependency) == Coupling.REPLACED;
     }
 
     /**

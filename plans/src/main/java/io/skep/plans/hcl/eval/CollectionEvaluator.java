@@ -6,6 +6,7 @@ import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -68,14 +69,16 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForTuple(ForTuple loop, Scope scope) {
-        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
+        Value collection =
+                strict.iterable(evaluator.evaluateOrThrow(loop.header().collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
         boolean isSensitive = collection instanceof Secret;
         List<Value> items = new ArrayList<>();
-        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+        for (Iteration iteration :
+                Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.header());
             Value include = evaluateCondition(loop.condition(), loopScope);
             if (OpaqueValues.containsUnknown(include)) {
                 return strict.defer(loop, scope, List.of(collection, include));
@@ -89,15 +92,17 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForObject(ForObject loop, Scope scope) {
-        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
+        Value collection =
+                strict.iterable(evaluator.evaluateOrThrow(loop.header().collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
         boolean isSensitive = collection instanceof Secret;
         ObjectBuilder builder = new ObjectBuilder(DuplicateKeys.REJECT_UNLESS_GROUPED);
         TreeMap<String, List<Value>> groups = new TreeMap<>();
-        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+        for (Iteration iteration :
+                Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.header());
             Value include = evaluateCondition(loop.condition(), loopScope);
             if (OpaqueValues.containsUnknown(include)) {
                 return strict.defer(loop, scope, List.of(collection, include));
@@ -121,8 +126,9 @@ final class CollectionEvaluator {
                 builder.keysAndValues());
     }
 
-    Value evaluateSplat(Expression node, Expression sourceExpression, Expression itemExpression, Scope scope) {
-        Value source = strict.iterable(evaluator.evaluateOrThrow(sourceExpression, scope));
+    Value evaluateSplat(Splat node, Scope scope) {
+        Expression itemExpression = node.itemExpression();
+        Value source = strict.iterable(evaluator.evaluateOrThrow(node.source(), scope));
         if (OpaqueValues.isUnknown(source) && !isSingle(Outline.of(source))) {
             return strict.defer(node, scope, List.of(source), splatOutline(Outline.of(source), itemExpression, scope));
         }
@@ -133,11 +139,11 @@ final class CollectionEvaluator {
         boolean isSingleValue = !(unwrapped instanceof Items || unwrapped instanceof Unique);
         List<Iteration> iterations = isSingleValue
                 ? List.of(new Iteration(Value.NOTHING, source))
-                : Iteration.over(evaluator, source, sourceExpression, scope);
+                : Iteration.over(evaluator, source, node.source(), scope);
         List<Value> items = new ArrayList<>();
         for (Iteration iteration : iterations) {
             items.add(evaluator.evaluateOrThrow(
-                    itemExpression, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
+                    itemExpression, scope.withValues(Map.of(ExpressionPrinter.SPLAT_ITEM, iteration.value()))));
         }
         return wrapResult(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
     }
@@ -232,7 +238,6 @@ final class CollectionEvaluator {
                 throw EvaluationFailure.of(
                         "Duplicate object key",
                         "Two elements produce the key " + ValuePrinter.summarize(key) + ". " + advice,
-                        keyExpression.range(),
                         keyExpression,
                         scope);
             }
@@ -273,7 +278,6 @@ final class CollectionEvaluator {
                     .orElseThrow(() -> EvaluationFailure.of(
                             "Invalid object key",
                             "An object key must be a string, but it is " + actual + ".",
-                            keyExpression.range(),
                             keyExpression,
                             scope))
                     .text();

@@ -1,16 +1,15 @@
 package io.skep.plans.hcl.syntax;
 
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.Binary;
 import io.skep.plans.hcl.syntax.Expression.Conditional;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
@@ -38,8 +37,9 @@ public final class SyntaxPrinter {
             case GetAttribute get -> print(get.source()) + "." + get.name();
             case GetIndex get ->
                 print(get.source()) + (get.legacy() ? "<" : "[") + print(get.key()) + (get.legacy() ? ">" : "]");
-            case AttributeSplat splat -> print(splat.source()) + "{.* " + print(splat.itemExpression()) + "}";
-            case FullSplat splat -> print(splat.source()) + "{[*] " + print(splat.itemExpression()) + "}";
+            case Splat splat ->
+                print(splat.source()) + (splat.attributesOnly() ? "{.* " : "{[*] ") + print(splat.itemExpression())
+                        + "}";
             case SplatItem _ -> "@";
             case FunctionCall call ->
                 call.name() + "(" + list(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
@@ -55,10 +55,12 @@ public final class SyntaxPrinter {
                         .map(entry -> print(entry.key()) + " = " + print(entry.value()))
                         .collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection()) + " : "
-                        + print(loop.value()) + condition(loop.condition()) + "]";
+                "[for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + " : " + print(loop.value()) + condition(loop.condition())
+                        + "]";
             case ForObject loop ->
-                "{for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection()) + " : "
+                "{for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + " : "
                         + print(loop.key()) + " => " + print(loop.value()) + (loop.grouping() ? "..." : "")
                         + condition(loop.condition()) + "}";
             case Parentheses parentheses -> "P(" + print(parentheses.inner()) + ")";
@@ -84,8 +86,8 @@ public final class SyntaxPrinter {
                 "if " + print(conditional.condition()) + parts(conditional.whenTrue()) + "else"
                         + parts(conditional.whenFalse());
             case TemplatePart.ForDirective loop ->
-                "for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection())
-                        + parts(loop.body());
+                "for " + names(loop.header().keyVariable(), loop.header().valueVariable()) + " in "
+                        + print(loop.header().collection()) + parts(loop.body());
         };
     }
 

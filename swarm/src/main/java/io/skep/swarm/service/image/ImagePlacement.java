@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -44,9 +43,7 @@ public final class ImagePlacement {
 
     /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
     public static void applyTo(SortedMap<Address, Resource> resources) {
-        if (!resources
-                .subMap(Address.lowerBound(ImageType.KIND), Address.upperBound(ImageType.KIND))
-                .isEmpty()) {
+        if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
             new ImagePlacement(resources).placeAll();
         }
     }
@@ -116,11 +113,7 @@ public final class ImagePlacement {
     }
 
     private void addDependency(Address dependent, Address dependency) {
-        resources.computeIfPresent(dependent, (_, resource) -> {
-            SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-            dependencies.add(dependency);
-            return new Resource(dependent, resource.spec(), dependencies, resource.location());
-        });
+        resources.computeIfPresent(dependent, (_, resource) -> resource.dependingOn(dependency));
     }
 
     /** Returns the architectures to which a service is limited, or none if it may run on any. */
@@ -163,8 +156,6 @@ public final class ImagePlacement {
     }
 
     private List<Resource> ofKind(String kind) {
-        return List.copyOf(resources
-                .subMap(Address.lowerBound(kind), Address.upperBound(kind))
-                .values());
+        return List.copyOf(Address.ofKind(resources, kind).values());
     }
 }

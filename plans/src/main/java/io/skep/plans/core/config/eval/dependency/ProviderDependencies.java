@@ -27,9 +27,8 @@ public final class ProviderDependencies {
      * @param explicitDependencies gives the resources that a resource names in {@code depends_on} or in its lifecycle
      */
     public static Topology complete(Topology declared, Function<Address, SortedSet<Address>> explicitDependencies) {
-        boolean hasProviders = !declared.resources()
-                .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
-                .isEmpty();
+        boolean hasProviders =
+                !Address.ofKind(declared.resources(), Kinds.PROVIDER).isEmpty();
         if (!hasProviders) {
             return declared;
         }
@@ -45,11 +44,8 @@ public final class ProviderDependencies {
      */
     private static SortedMap<Address, Resource> withIndirectDependencies(Topology topology) {
         SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((address, resource) -> new Resource(
-                address,
-                resource.spec(),
-                reachable(topology, resource, dependency -> Kinds.isPassive(dependency.kind())),
-                resource.location()));
+        resources.replaceAll((_, resource) -> resource.withDependencies(
+                reachable(topology, resource, dependency -> Kinds.isPassive(dependency.kind()))));
         return resources;
     }
 
