@@ -7,7 +7,6 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.service.task.OneOffSpec.IdleProcess;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,7 @@ class OneOffSpecTest {
                 .commandLine(
                         EngineJson.parse("{\"Entrypoint\": [\"entry\"], \"Cmd\": [\"default\"]}"),
                         Optional.ofNullable(entrypoint),
-                        Stream.ofNullable(argument).toList());
+                        argument == null ? List.of() : List.of(argument));
 
         assertThat(line).containsExactly(expected.split(" "));
     }
