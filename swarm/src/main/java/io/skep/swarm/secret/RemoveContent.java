@@ -17,6 +17,7 @@ import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
+import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
@@ -102,6 +103,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
                         context.note(
                                 "waiting, because " + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
                     }
+                    OneOff.removeAbandoned(manager, context);
                     throw new RemoteException(ErrorText.of(error), /* retryable= */ true, error);
                 }
             }
