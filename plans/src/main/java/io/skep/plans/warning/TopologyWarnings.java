@@ -10,7 +10,7 @@ public final class TopologyWarnings {
                     "The `count`, `for_each` or another deciding field of these blocks depends on a value that"
                             + " the command does not have. `skep validate` reads neither the state nor a data source, and"
                             + " other commands that make no plan know only what has been applied. The command goes on"
-                            + " without these blocks.",
+                            + " without these blocks. If a stack's files or a workload's variables are missing, such a command takes it from the state.",
                     "Run `skep plan` to check them. If the plan lacks the value too, it names the `-target` to"
                             + " apply first.")
             .outsidePlans();

@@ -37,7 +37,8 @@ copy_task() {
 --memory={{.HostConfig.Memory}}
 {{range .HostConfig.Mounts}}{{if eq (print (index . "Source")) "'"$name"'"}}--mount=source='"$scratch"',volume-nocopy,"target={{.Target}}"
 {{- with index . "VolumeOptions"}}{{with index . "Subpath"}},"volume-subpath={{.}}"{{end}}{{end}}
-{{end}}{{end}}' "$task")
+{{end}}{{if eq .Target "/dev/shm"}}{{with index . "TmpfsOptions"}}{{with index . "SizeBytes"}}--shm-size={{.}}
+{{end}}{{end}}{{end}}{{end}}' "$task")
     (umask 077; docker inspect --format '{{range .Config.Env}}{{if eq (len (split . "\n")) 1}}{{println .}}{{end}}{{end}}' "$task" > "$run/env")
 }
 

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -245,6 +246,16 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                 block.files()));
         return new IgnoredServiceFields(StackReader.quiet(block).names(), SCHEMA, block.diagnostics(), range)
                 .resolve(entries, resources, ofAllProfiles);
+    }
+
+    @Override
+    public Set<String> namingAttributes() {
+        return Set.of("name", "compose");
+    }
+
+    @Override
+    public Map<String, Map<String, Part>> heldParts(EvaluatedBlock block, List<Resource> stored) {
+        return new HeldStack(block, stored).parts();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.stack.adapt.AnonymousMounts;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.Equivalents;
+import io.skep.swarm.stack.adapt.HiddenBuildFiles;
 import io.skep.swarm.stack.compose.ComposeDefaults;
 import io.skep.swarm.stack.compose.ComposeFiles;
 import io.skep.swarm.stack.compose.ComposeNormalizer;
@@ -98,6 +99,9 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
 
     private List<Resource> convert(ComposeProject project) {
         new ProjectDifferences(block, project).checkSelection();
+        if (spec().build().is(true)) {
+            new HiddenBuildFiles(project).check(block);
+        }
         Optional<Equivalents> equivalents = equivalents(project);
         equivalents.ifPresent(found -> found.adaptNames(() -> convertQuietly(project, found.model())));
         return convert(project, equivalents.map(Equivalents::model).orElse(project.model()), project.reader());
@@ -274,7 +278,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
     }
 
     /** Returns the paths in an attribute, or none if any of its values is not a plain string. */
-    private static List<String> composePaths(Value compose) {
+    static List<String> composePaths(Value compose) {
         List<Value> values = compose instanceof Items(var items) ? items : List.of(compose);
         List<String> paths = new ArrayList<>();
         for (Value value : values) {

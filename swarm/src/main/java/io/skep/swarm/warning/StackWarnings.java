@@ -80,9 +80,12 @@ public final class StackWarnings {
             "compose-edit-not-deployed",
             "Edits do not reach the service",
             "A volume or a copy on a host takes the place of a mounted directory, because the stack's `directories` says so."
-                    + " The service does not see what you edit on this machine. A copy of its sources also hides the code of each new image.",
-            "Copy the edited files to the host, and update the directory's entry in `copied`. If the service only reads the files,"
-                    + " mount them with `ro` and remove them from `directories`. If its image has them, set their place to `\"(image)\"`.");
+                    + " The service does not see what you edit on this machine. A copy of its sources also hides the code of each new image."
+                    + " So does a named volume over files that a Dockerfile copies, because Docker fills a volume only once.",
+            "Copy the edited files to the host, update the directory's entry in `copied`, and run `skep restart -service=NAME`."
+                    + " If the service only reads the files,"
+                    + " mount them with `ro` and remove them from `directories`. If its image has them, set their place to `\"(image)\"`."
+                    + " In place of a named volume, copy the files into the image of each service that reads them. Accept the warning if they only seed the volume.");
 
     public static final WarningType BUILD_IGNORED = WarningType.notice(
             "compose-build-ignored",

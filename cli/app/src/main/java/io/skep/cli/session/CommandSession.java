@@ -5,6 +5,7 @@ import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.PartialTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.report.HumanReporter;
@@ -37,6 +38,7 @@ import io.skep.plans.order.RejectionTracker;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -200,7 +202,12 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
      * with the plan.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
-        LoadedTopology loaded = readTopology();
+        LoadedTopology loaded = partial().forTargets(readTopology(), options.targets());
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
+        List<Address> held = PartialTopology.heldBlocks(loaded);
+        if (!held.isEmpty()) {
+            reporter.hint("Taken from the state and left unchanged: " + Wording.list(held, 5) + ".");
+        }
         return run(loaded, loaded.topology().isPresent() ? List.of() : loaded.problems(), action);
     }
 
@@ -211,7 +218,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
         LoadedTopology loaded = readCurrentTopology();
-        LoadedTopology usable = loaded.lacksProvider() ? fromState(loaded) : loaded;
+        LoadedTopology usable = loaded.lacksProvider() ? fromState(loaded) : withReadableStacks(loaded);
         return run(usable, usable.problemsWithoutPlan(), action);
     }
 
@@ -222,7 +229,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public ExitCode withoutNeedingVariables(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
         LoadedTopology loaded = readCurrentTopology();
-        LoadedTopology usable = loaded.lacksProvider() || loaded.lacksOnlyValues() ? fromState(loaded) : loaded;
+        LoadedTopology usable =
+                loaded.lacksProvider() || loaded.lacksOnlyValues() ? fromState(loaded) : withReadableStacks(loaded);
         if (loaded.lacksOnlyValues()
                 && !store().load().map(usable::canReachHosts).orElse(false)) {
             usable = loaded;
@@ -236,10 +244,33 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 .orElse(loaded);
     }
 
-    /** Like {@link #withTopology}, for a command that works with the topology but does not plan it. */
+    /**
+     * Like {@link #withTopology}, for a command that works with the topology but does not plan it. The state stands in for a
+     * stack that cannot be read, as in a clone without its secrets.
+     */
     public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
+        LoadedTopology loaded = withReadableStacks(readCurrentTopology());
+        return run(loaded, loaded.problemsWithoutPlan(), action);
+    }
+
+    /** Like {@link #withCurrentTopology}, for a command that cannot trust the state, and so needs every stack. */
+    public ExitCode withWholeTopology(TopologyAction action) throws InterruptedException {
         LoadedTopology loaded = readCurrentTopology();
         return run(loaded, loaded.problemsWithoutPlan(), action);
+    }
+
+    private LoadedTopology withReadableStacks(LoadedTopology whole) {
+        LoadedTopology loaded = partial().forCommand(whole);
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
+        return loaded;
+    }
+
+    private PartialTopology partial() {
+        return new PartialTopology(
+                skep,
+                components,
+                options.variables().inputs(skep.directory()),
+                () -> backend().store().salvage().state());
     }
 
     /** Loads the topology. If the state's values are not enough to evaluate it, also reads its data sources. */

@@ -232,4 +232,9 @@ public final class PlanningOptions {
     private static String joinQuoted(List<String> args) {
         return args.stream().map(arg -> " " + Command.quote(arg)).collect(Collectors.joining());
     }
+
+    /** Returns the patterns of {@code -target}. */
+    List<String> targets() {
+        return List.copyOf(targets);
+    }
 }

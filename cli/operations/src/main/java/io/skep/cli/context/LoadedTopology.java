@@ -11,6 +11,7 @@ import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.config.files.LocalEnvironment;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.config.scope.Holding;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
@@ -64,9 +65,16 @@ public record LoadedTopology(
 
     /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
+        return read(skep, components, inputs, Optional.empty());
+    }
+
+    /** Reads the topology, and lets the state stand in for what is not needed. */
+    static LoadedTopology read(
+            SkepCommand skep, Components components, List<VariableInput> inputs, Optional<Supplier<Holding>> holding) {
         Diagnostics problems = new Diagnostics();
         TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems)
                 .withProviders(skep.providerCatalog());
+        holding.ifPresent(reader::holding);
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
                 .map(declared -> declared.map(each -> derive(each, skep, components, reader)));
@@ -204,7 +212,7 @@ public record LoadedTopology(
         return !errors.isEmpty() && errors.stream().allMatch(LoadedTopology::isUnsetValue);
     }
 
-    private static boolean isUnsetValue(Diagnostic problem) {
+    static boolean isUnsetValue(Diagnostic problem) {
         return DiagnosticKind.VARIABLE_NOT_SET.matches(problem)
                 || LocalEnvironment.UNAVAILABLE.contains(problem.summary());
     }

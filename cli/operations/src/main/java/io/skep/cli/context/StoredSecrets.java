@@ -52,6 +52,7 @@ public final class StoredSecrets {
             }
             Resource desired = topology.resources().get(address);
             if (desired == null
+                    || topology.directives().held().contains(address)
                     || stored.isPending()
                     || !digests(desired.spec(), digests).containsAll(digests(stored.spec(), digests))) {
                 RefreshTarget target = new RefreshTarget(

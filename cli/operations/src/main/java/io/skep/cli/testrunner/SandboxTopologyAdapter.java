@@ -58,7 +58,8 @@ public final class SandboxTopologyAdapter {
                         directives.generators(),
                         /* provisioners= */ List.of(),
                         directives.formerMoves(),
-                        directives.moduleInputs()));
+                        directives.moduleInputs(),
+                        directives.held()));
     }
 
     private Resource prepareResource(Resource resource) {

@@ -104,11 +104,27 @@ class AdaptedMountsTest extends CommandFixture {
         write("mounted/" + file, "later\n");
         String plan = run("plan");
         ExpectedWarnings.assertRaised(StackWarnings.EDIT_NOT_DEPLOYED, plan);
+        assertThat(plan).contains("skep restart -service=shop_web");
 
         editTopology("\"./mounted\" = \"\\w{8}\"", plan.replaceFirst(".*?set `(.*?)`.*", "$1"));
         assertThat(run("plan")).doesNotContain(NOT_DEPLOYED);
         Files.delete(directory.resolve("mounted/" + file));
         assertThat(run("plan")).as("a clone without the data").doesNotContain(NOT_DEPLOYED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COPY . /app, /app/src, true",
+        "COPY --from=base /out /app/dist, /app/dist, true",
+        "COPY . /app, /app/uploads, false"
+    })
+    void a_volume_that_hides_files_of_the_build_is_named(String instruction, String target, boolean hides)
+            throws IOException {
+        writeApp(instruction);
+        write("app/uploads/.gitkeep", "");
+        init("web: { build: ./app, volumes: ['static:" + target + "'] }\nvolumes: { static: {} }");
+
+        assertThat(run("plan").contains("The volume static hides")).isEqualTo(hides);
     }
 
     @Test

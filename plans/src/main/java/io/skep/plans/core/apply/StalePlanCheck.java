@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
+import io.skep.plans.core.diff.UnwatchedFields;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.OnHosts;
@@ -48,12 +49,14 @@ final class StalePlanCheck {
     private final SecretDigest digests;
     private final ResourceTypes types;
     private final LocalPaths paths;
+    private final UnwatchedFields unwatched;
 
     StalePlanCheck(Plan plan, SecretDigest digests, ResourceTypes types, LocalPaths paths) {
         this.plan = plan;
         this.paths = paths;
         this.types = types;
         this.digests = digests;
+        this.unwatched = UnwatchedFields.fromStored(plan.metadata().forecasts());
     }
 
     /** Checks that the state has the lineage and serial that the plan was created for. Can run before the refresh. */
@@ -98,9 +101,10 @@ final class StalePlanCheck {
             // instead.
             ResourceState assumed =
                     plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
+            Observed watched = unwatched.watched(address, maskedObservation(address, state, observed));
             boolean unchanged = assumed == null
-                    ? matchesFingerprint(address, fingerprint, maskedObservation(address, state, observed))
-                    : matchesStored(assumed, maskedObservation(address, state, observed));
+                    ? matchesFingerprint(address, fingerprint, watched)
+                    : matchesStored(assumed, watched);
             if (!unchanged && observed.of(address) instanceof Observed.Unreachable unreachable) {
                 unread.add(address + " cannot be read: " + unreachable.reason());
             } else if (!unchanged) {
@@ -210,9 +214,10 @@ final class StalePlanCheck {
         boolean sameOutputs = outputs.entries().keySet().stream()
                 .filter(name -> storedOutputs.entries().containsKey(name))
                 .allMatch(name -> outputs.get(name).equals(storedOutputs.get(name)));
+        Entries spec = unwatched.watched(stored.address(), stored.spec());
         return sameOutputs
                 && new Differ(digests)
-                        .differences(types.of(stored.address()).schema(), stored.spec(), stored.spec(), values)
+                        .differences(types.of(stored.address()).schema(), spec, spec, values)
                         .isEmpty();
     }
 

@@ -96,6 +96,9 @@ public interface BlockType {
          */
         Map<Address, List<List<String>>> ignoredPaths(
                 EvaluatedBlock block, List<Resource> resources, List<List<String>> entries, SourceRange range);
+
+        /** Returns the attributes that say what a block's parts are called. No other is evaluated while the block is held. */
+        Set<String> namingAttributes();
     }
 
     /**
@@ -112,6 +115,9 @@ public interface BlockType {
          * @param resources the resources that the block declares
          */
         Map<String, Map<String, Part>> parts(EvaluatedBlock block, List<Resource> resources);
+
+        /** Returns the parts of a block that is held, as far as its stored resources and the files at hand tell them. */
+        Map<String, Map<String, Part>> heldParts(EvaluatedBlock block, List<Resource> stored);
 
         /**
          * One part of a block.

@@ -12,7 +12,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -33,6 +35,7 @@ import java.util.function.UnaryOperator;
  *     renamed block, so that the protection still applies.
  * @param moduleInputs the arguments of each instance of a module that ships with skep, keyed by the
  *     instance's path, in a form that a plan may show
+ * @param held the resources that come from the state in place of their blocks, and that no plan may change
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -45,7 +48,8 @@ public record Directives(
         SortedMap<Address, Address> generators,
         List<Provisioner> provisioners,
         List<FormerMove> formerMoves,
-        SortedMap<String, Entries> moduleInputs) {
+        SortedMap<String, Entries> moduleInputs,
+        SortedSet<Address> held) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -53,6 +57,7 @@ public record Directives(
 
     public Directives {
         lifecycles = Collections.unmodifiableSortedMap(new TreeMap<>(lifecycles));
+        held = Collections.unmodifiableSortedSet(new TreeSet<>(held));
         moves = List.copyOf(moves);
         removals = List.copyOf(removals);
         imports = Collections.unmodifiableSortedMap(new TreeMap<>(imports));
@@ -84,7 +89,8 @@ public record Directives(
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                new TreeSet<>());
     }
 
     /**
@@ -191,7 +197,25 @@ public record Directives(
                 generators,
                 provisioners,
                 formerMoves,
-                moduleInputs);
+                moduleInputs,
+                held);
+    }
+
+    /** Returns a copy with other held resources. */
+    public Directives withHeld(SortedSet<Address> others) {
+        return new Directives(
+                lifecycles,
+                moves,
+                removals,
+                imports,
+                checks,
+                outputPreconditions,
+                blocks,
+                generators,
+                provisioners,
+                formerMoves,
+                moduleInputs,
+                others);
     }
 
     /** Returns a copy with other lifecycles. */
@@ -207,6 +231,7 @@ public record Directives(
                 generators,
                 provisioners,
                 formerMoves,
-                moduleInputs);
+                moduleInputs,
+                held);
     }
 }

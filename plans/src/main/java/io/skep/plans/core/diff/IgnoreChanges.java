@@ -165,7 +165,7 @@ public final class IgnoreChanges {
         return String.join("", path).substring(1);
     }
 
-    private static List<List<String>> ignoredPaths(Lifecycle lifecycle, Entries desired, Entries stored) {
+    static List<List<String>> ignoredPaths(Lifecycle lifecycle, Entries desired, Entries stored) {
         if (!lifecycle.ignoresAll()) {
             return lifecycle.ignoredPaths();
         }

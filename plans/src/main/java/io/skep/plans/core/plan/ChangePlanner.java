@@ -87,11 +87,12 @@ final class ChangePlanner {
     private final Set<Address> deferred;
     private final SurveyResults surveys;
 
-    /** Creates a planner that leaves the {@code deferred} resources as they are. */
+    /** Creates a planner that leaves the {@code deferred} and the held resources as they are. */
     ChangePlanner(PlanInputs inputs, Decisions decisions, Set<Address> deferred, SurveyResults surveys) {
         this.surveys = surveys;
         this.silentHosts = new SilentHosts(inputs);
-        this.deferred = Set.copyOf(deferred);
+        this.deferred = new HashSet<>(deferred);
+        this.deferred.addAll(inputs.directives().held());
         this.decisions = decisions;
         this.inputs = inputs;
         this.unreachableResources = new UnreachableResources(inputs.observations());

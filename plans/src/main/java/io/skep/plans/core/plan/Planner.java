@@ -14,6 +14,7 @@ import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PlannedOutputs;
 import io.skep.plans.core.diff.Provisioners;
 import io.skep.plans.core.diff.UnsetVariables;
+import io.skep.plans.core.diff.UnwatchedFields;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
@@ -246,6 +247,7 @@ public final class Planner {
                 changePlanner::resolveKnown,
                 diagnostics,
                 failedConditions);
+        UnwatchedFields unwatched = UnwatchedFields.of(inputs, selectedChanges.values());
         // Forecasts are what the plan stores about its consequences, such as the services that will restart.
         PlanMetadata metadata = new PlanMetadata(
                 options.mode(),
@@ -254,7 +256,9 @@ public final class Planner {
                 importIds(inputs, selected),
                 conditions.evaluateConditions(selected, draft.isPartial()),
                 conditions.evaluateChecks(),
-                ignoredFields(topology, moves, inputs).overlaidWith(rules.forecast(context)),
+                ignoredFields(topology, moves, inputs)
+                        .overlaidWith(unwatched.toStored())
+                        .overlaidWith(rules.forecast(context)),
                 selection(inputs, draft.owners()),
                 ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown),
                 omissions);
@@ -270,7 +274,7 @@ public final class Planner {
                 Drift.detect(inputs, selected),
                 List.copyOf(selectedChanges.values()),
                 steps,
-                fingerprints(inputs, selected),
+                fingerprints(inputs, selected, unwatched),
                 outputs,
                 topology.sources(),
                 topology.variables(),
@@ -318,7 +322,7 @@ public final class Planner {
                 drift,
                 noOps,
                 List.of(),
-                fingerprints(inputs, stored),
+                fingerprints(inputs, stored, new UnwatchedFields(new TreeMap<>())),
                 inputs.state().outputs(),
                 topology.sources(),
                 topology.variables(),
@@ -379,14 +383,16 @@ public final class Planner {
                 .withHint("Remove one of these references or depends_on entries.");
     }
 
-    private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
+    private SortedMap<Address, String> fingerprints(
+            PlanInputs inputs, SortedSet<Address> selected, UnwatchedFields unwatched) {
         TreeMap<Address, String> fingerprints = new TreeMap<>();
         // Data sources and provider configurations get no fingerprint. A data source may answer differently each time,
         // which would make every plan stale, and the plan already holds the values that it uses.
         selected.stream()
                 .filter(address -> !Kinds.isPassive(address.kind()))
-                .forEach(address ->
-                        fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
+                .forEach(address -> fingerprints.put(
+                        address,
+                        ObservedFingerprint.of(unwatched.watched(address, inputs.observed(address)), digests)));
         return fingerprints;
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.swarm.cluster.adopt;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -58,8 +59,8 @@ public final class LiveSwarmReader {
     /**
      * Reads the swarm and any legacy swarm that the hosts belong to. Unreachable hosts are listed as skipped.
      *
-     * @throws UserError if no reachable host is a manager or in a legacy swarm, or if the managers belong to different
-     *     swarms
+     * @throws UserError if no reachable host is a manager or in a legacy swarm, if the managers belong to different
+     *     swarms, or if another state manages the swarm
      */
     public static LiveSwarm of(ReadContext context, Collection<Address> hosts)
             throws RemoteException, InterruptedException {
@@ -110,6 +111,7 @@ public final class LiveSwarmReader {
         EngineReader engine = manager.orElseThrow(() -> new UserError(
                 "None of the hosts is a swarm manager" + (skipped.isEmpty() ? "" : ": " + String.join("; ", skipped))
                         + ". Specify a host on which `docker node ls` succeeds"));
+        requireNoOtherOwner();
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
         for (NodeView node : engine.nodes()) {
@@ -133,6 +135,19 @@ public final class LiveSwarmReader {
                 objects,
                 members,
                 List.copyOf(skipped));
+    }
+
+    /** No plan would import a swarm that another state manages. */
+    private void requireNoOtherOwner() {
+        JsonNode labels = membership.orElseThrow().cluster().labels();
+        Optional<String> reason = OwnerLabels.unmanagedReason(labels, context.ownership());
+        if (reason.isPresent() && !OwnerLabels.hasNoOwner(labels)) {
+            throw new UserError(
+                    "Cannot adopt the swarm, because " + reason.get() + ". A swarm has only one topology.",
+                    NextStep.manual(
+                            "To deploy an application there, add its stack to that topology (docs/guides/pipelines.md)."),
+                    NextStep.manual("If that topology's state is lost, run `skep recover` in its directory."));
+        }
     }
 
     private List<AdoptedResource> readObjects(EngineReader engine) throws RemoteException, InterruptedException {

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  * the image. It knows nothing of base images or of what {@code RUN} does. Not thread-safe.
  */
 public final class DockerfileCopies {
+    /** Stands for whatever another stage or image has supplied at a path, such as a compiler's output. */
+    public static final Path BUILT = Path.of("");
+
     private static final Path ROOT = Path.of("/");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
 
@@ -38,7 +41,7 @@ public final class DockerfileCopies {
     }
 
     /**
-     * Returns the file, relative to the context, at each path of the image.
+     * Returns the file, relative to the context, at each path of the image, or {@link #BUILT}.
      *
      * @param target the stage to build, instead of the last one
      */
@@ -69,6 +72,9 @@ public final class DockerfileCopies {
             case "COPY", "ADD" -> {
                 Map<Path, Path> origin = Map.copyOf(originOf(words));
                 operands.subList(0, operands.size() - 1).forEach(source -> copy(origin, source, operands.getLast()));
+                if (words.stream().anyMatch(word -> word.startsWith("--from="))) {
+                    stage.files().putIfAbsent(resolve(operands.getLast()), BUILT);
+                }
             }
             default -> {}
         }

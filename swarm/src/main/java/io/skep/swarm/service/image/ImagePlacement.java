@@ -63,7 +63,7 @@ public final class ImagePlacement {
                         .allMatch(host -> HostOutputs.of(host.spec()).driver().equals(Optional.of("simulated")));
         Map<Address, List<Resource>> usersByImage = new HashMap<>();
         for (Resource service : ofKind(Kinds.SERVICE)) {
-            ImageType.referencedBy(service.spec())
+            imagesOf(service)
                     .forEach(image -> usersByImage
                             .computeIfAbsent(image, _ -> new ArrayList<>())
                             .add(service));
@@ -82,6 +82,16 @@ public final class ImagePlacement {
                 }
             }
         }
+    }
+
+    /** A service that comes from the state has its image's name in place of the reference, and keeps the dependency. */
+    private static List<Address> imagesOf(Resource service) {
+        List<Address> referenced = ImageType.referencedBy(service.spec());
+        return referenced.isEmpty() && ImageType.isUsedBy(service.spec())
+                ? service.dependencies().stream()
+                        .filter(dependency -> dependency.is(ImageType.KIND))
+                        .toList()
+                : referenced;
     }
 
     /**

@@ -66,6 +66,21 @@ public final class KeptImagesType implements ResourceType, Diffing, OnHosts, Reh
         });
     }
 
+    /** Gives stored services the {@code keep_image} back that {@link #addTo} has removed, so that they can stand in for their blocks. */
+    public static void restoreKeepImage(SortedMap<Address, Resource> stored) {
+        List<Address> kept = stored.values().stream()
+                .filter(resource -> resource.address().is(Kinds.KEPT_IMAGES))
+                .flatMap(resource ->
+                        Values.entriesOf(resource.spec(), KeptImagesSpec.SERVICES).entries().keySet().stream())
+                .map(Address::parse)
+                .toList();
+        for (Address address : kept) {
+            stored.computeIfPresent(
+                    address,
+                    (_, service) -> service.withSpec(service.spec().with(ServiceSchema.KEEP_IMAGE, Values.bool(true))));
+        }
+    }
+
     /** Adds a service to the {@code kept_images} resource of a node, and creates that resource if necessary. */
     private static void keepOn(Address node, Resource service, SortedMap<Address, Resource> resources) {
         Address address = node.as(Kinds.KEPT_IMAGES);

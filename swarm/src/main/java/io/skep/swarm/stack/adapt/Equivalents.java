@@ -4,6 +4,8 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.stack.adapt.HostPorts.EdgeService;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.List;
@@ -109,6 +111,7 @@ public final class Equivalents {
         hostPorts.checkEntries(
                 block.sourceRanges().getOrDefault("adapt.host_ports", block.range()), block.diagnostics());
         mounts.checkEntries(block.sourceRanges().getOrDefault("adapt.directories", block.range()));
-        mounts.checkEdits(block.address());
+        mounts.checkEdits(
+                block.address(), Values.textOf(block.body(), "name").orElse(ObjectNames.dockerName(block.address())));
     }
 }

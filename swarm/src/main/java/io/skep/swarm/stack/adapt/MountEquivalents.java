@@ -142,8 +142,8 @@ final class MountEquivalents {
     }
 
     /** Warns once of each recorded directory whose edits the services do not see. */
-    void checkEdits(Address stack) {
-        UndeployedEdits edits = new UndeployedEdits(stack, adaptation, paths, sources);
+    void checkEdits(Address stack, String namespace) {
+        UndeployedEdits edits = new UndeployedEdits(stack, namespace, adaptation, paths, sources);
         recorded.forEach((source, place) -> mounts.stream()
                 .filter(mount -> paths.isLocal(mount) && paths.recordedAs(mount).equals(source))
                 .flatMap(mount -> edits.check(mount, place).stream())

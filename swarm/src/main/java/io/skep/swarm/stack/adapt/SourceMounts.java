@@ -70,6 +70,10 @@ public record SourceMounts(ComposeProject project, AdaptedModel adapted, MountSo
 
     /** Returns the build of the mount's service, or of another service with the same {@code image}. */
     Optional<Mapping> buildOf(ComposeMount mount) {
+        return buildOf(project, mount);
+    }
+
+    static Optional<Mapping> buildOf(ComposeProject project, ComposeMount mount) {
         Mapping service = project.model().mapping("services").mapping(mount.service());
         Stream<Mapping> sameImage = project.services().values().stream()
                 .filter(other -> service.has("image") && other.text("image").equals(service.text("image")));

@@ -4,10 +4,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.stack.compose.ShortVolume;
 import io.skep.swarm.warning.StackWarnings;
+import java.util.List;
 import java.util.Optional;
 
 /** Warns if a service does not see the files that the user edits, because a volume or a copy takes their place. */
-record UndeployedEdits(Address stack, Adaptation adaptation, MountSources paths, SourceMounts sources) {
+record UndeployedEdits(
+        Address stack, String namespace, Adaptation adaptation, MountSources paths, SourceMounts sources) {
 
     Optional<Diagnostic> check(ComposeMount mount, String place) {
         String copied = adaptation.copied().get(paths.recordedAs(mount));
@@ -37,8 +39,13 @@ record UndeployedEdits(Address stack, Adaptation adaptation, MountSources paths,
     }
 
     private Diagnostic changedSinceCopy(ComposeMount mount, String place, String checksum) {
+        List<String> restarts = paths.mountsOf(paths.localPath(mount)).stream()
+                .map(each -> "`skep restart -service=" + namespace + "_" + each.service() + "`")
+                .distinct()
+                .toList();
         String hint = "Copy the files that you edited to that host, and set `\"" + paths.recordedAs(mount) + "\" = \""
-                + checksum + "\"` in the adapt block's copied. If only the host's copy counts, remove that entry.";
+                + checksum + "\"` in the adapt block's copied. That restarts nothing, so then run "
+                + String.join(" and ", restarts) + ". If only the host's copy counts, remove that entry.";
         return warning(
                         mount,
                         mount.source() + " has changed here, but " + mount.service() + " mounts its copy at " + place

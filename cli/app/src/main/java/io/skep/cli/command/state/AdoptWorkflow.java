@@ -55,7 +55,7 @@ final class AdoptWorkflow {
     /** Adopts the swarm that runs on the hosts already in the topology. */
     ExitCode adoptFromTopology() throws InterruptedException {
         files.requireAbsent(outputFile);
-        return session.withCurrentTopology(this::adopt);
+        return session.withWholeTopology(this::adopt);
     }
 
     /** Adopts the swarm of the given managers. Its hosts are discovered and written to {@code hosts.hcl} first. */
@@ -67,8 +67,8 @@ final class AdoptWorkflow {
         files.write(SwarmFiles.HOSTS, login.genericHosts(hosts));
         ExitCode exitCode = ExitCode.FAILED;
         try {
-            exitCode = session.withCurrentTopology((topology, loaded) -> discoverHosts(topology, loaded, login));
-            exitCode = exitCode == ExitCode.SUCCESS ? session.withCurrentTopology(this::adopt) : exitCode;
+            exitCode = session.withWholeTopology((topology, loaded) -> discoverHosts(topology, loaded, login));
+            exitCode = exitCode == ExitCode.SUCCESS ? session.withWholeTopology(this::adopt) : exitCode;
             return exitCode;
         } finally {
             if (exitCode != ExitCode.SUCCESS) {

@@ -58,7 +58,7 @@ public final class OrphansCommand extends TopologyCommand {
     @Override
     public Integer call() throws Exception {
         return options.run(session ->
-                session.withCurrentTopology((topology, loaded) -> runLockingIfNeeded(session, topology, loaded)));
+                session.withWholeTopology((topology, loaded) -> runLockingIfNeeded(session, topology, loaded)));
     }
 
     /**

@@ -54,7 +54,7 @@ public final class RecoverCommand extends TopologyCommand {
     @Override
     public Integer call() throws Exception {
         return options.run(
-                session -> session.withCurrentTopology((topology, loaded) -> recover(session, topology, loaded)));
+                session -> session.withWholeTopology((topology, loaded) -> recover(session, topology, loaded)));
     }
 
     private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded)

@@ -43,7 +43,7 @@ class BackupsOnHostsTest {
                 service    = "db-true"
                 stop       = true
                 drill {
-                  command = ["sh", "-c", "! ip address | grep eth && grep -x one /data/rows && rm /data/rows"]
+                  command = ["sh", "-c", "df -k /dev/shm | grep -w 131072 && ! ip address | grep eth && grep -x one /data/rows && rm /data/rows"]
                 }
               }
             }
@@ -55,6 +55,11 @@ class BackupsOnHostsTest {
                 source = volume.db.name
                 target = "/data"
                 volume { no_copy = each.key == "true" }
+              }
+              mount {
+                type   = "tmpfs"
+                target = "/dev/shm"
+                tmpfs { size = "128m" }
               }
               mount {
                 type   = "bind"

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -192,6 +193,21 @@ public class AdoptTest extends FleetFixture {
                 Files.readString(adopted).replaceAll("(?ms)^(import|\\w+ \"app_\\w+\") \\{$.*?^}$", "") + stack);
 
         assertNoChanges();
+    }
+
+    @Test
+    void a_swarm_of_another_topology_is_refused_before_a_file_is_written() throws Exception {
+        new EngineApi("one", world.engine("one"))
+                .updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
+                    spec.withObjectProperty("Labels")
+                            .put(Ownership.TOPOLOGY_LABEL, "blog")
+                            .put(Ownership.LINEAGE_LABEL, "other");
+                    return spec;
+                });
+
+        assertThat(output(1, "adopt").replaceAll("\\s+", " "))
+                .contains("belongs to topology \"blog\"", "add its stack");
+        assertThat(directory.resolve("adopted.hcl")).doesNotExist();
     }
 
     @Test

@@ -242,8 +242,12 @@ final class BlockInstances {
                     iteration.address().toString(),
                     block.header(),
                     evaluation,
-                    () -> Optional.of(
-                            decode(iteration.scope().withValues(type.names()), diagnostics, complete, unknown)));
+                    () -> Optional.of(decode(
+                            bodyOf(iteration.address()),
+                            iteration.scope().withValues(type.names()),
+                            diagnostics,
+                            complete,
+                            unknown)));
             Optional<DecodedBody> decoded = body.find();
             diagnostics.forEach(evaluation::report);
             valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
@@ -321,7 +325,7 @@ final class BlockInstances {
      * Returns the instance with its evaluated lifecycle, whose expressions may reference the instance as {@code self}.
      */
     private BlockInstance applyLifecycle(BlockInstance instance, Scope instanceScope) {
-        if (!hasLifecycle()) {
+        if (!hasLifecycle() || evaluation.holding(type, instance.address()).isPresent()) {
             return instance;
         }
         Lazy<Lifecycle> lifecycle = new Lazy<>(
@@ -372,6 +376,18 @@ final class BlockInstances {
                 block.title(),
                 block.header(),
                 FieldHints.forBlock(path, type.schema(), block.body(), () -> BlockType.schemas(others)));
+    }
+
+    /** Returns what is evaluated of an instance. The rest of one that is held may need its secrets. */
+    private Body bodyOf(Address instance) {
+        if (type instanceof BlockType.Generating stack
+                && evaluation.holding(type, instance).isPresent()) {
+            List<AttributeSyntax> naming = block.body().attributes().stream()
+                    .filter(attribute -> stack.namingAttributes().contains(attribute.name()))
+                    .toList();
+            return new Body(naming, List.of(), block.body().range());
+        }
+        return ownBody();
     }
 
     private boolean hasLifecycle() {
@@ -427,9 +443,13 @@ final class BlockInstances {
      * @param unknown receives the range of each expression whose value has unknown parts
      */
     private DecodedBody decode(
-            Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete, Set<SourceRange> unknown) {
+            Body written,
+            Scope instanceScope,
+            Diagnostics diagnostics,
+            AtomicBoolean complete,
+            Set<SourceRange> unknown) {
         DynamicBlocks dynamic = new DynamicBlocks(evaluation, type.isFromProvider());
-        Body body = dynamic.expand(ownBody(), instanceScope);
+        Body body = dynamic.expand(written, instanceScope);
         complete.compareAndSet(true, dynamic.isComplete());
         return SchemaDecoder.decode(
                 body,

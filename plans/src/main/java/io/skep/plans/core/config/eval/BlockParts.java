@@ -6,6 +6,7 @@ import io.skep.plans.core.config.BlockType.Composite.Part;
 import io.skep.plans.core.config.blocks.AddressReader.ReferenceTarget;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
+import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
@@ -57,6 +58,7 @@ final class BlockParts {
                 path.stream().skip(block.isRepeated() ? 1 : 0).toList();
         Optional<String> section = step(inside, 0);
         if (section.isEmpty() || isAttribute(block.type(), section.get())) {
+            section.ifPresent(attribute -> requireEvaluated(block, instanceKey, attribute));
             return block.referenceValue(instanceKey.map(Values::text));
         }
         return block.collect(instance -> {
@@ -69,6 +71,22 @@ final class BlockParts {
                     .forEach(part -> part.resource().ifPresent(evaluation::addDependency));
             return value.overlaidWith(valuesOf(parts(block, instance)));
         });
+    }
+
+    /** A held block has defaults in place of most of its attributes, which no reference must see. */
+    private void requireEvaluated(BlockInstances block, Optional<String> instanceKey, String attribute) {
+        if (block.type() instanceof BlockType.Generating type
+                && !type.namingAttributes().contains(attribute)
+                && block.all().stream()
+                        .filter(instance -> instanceKey.isEmpty()
+                                || instanceKey.equals(instance.address().unquotedKey()))
+                        .anyMatch(instance -> isHeld(block, instance))) {
+            throw new Unresolved();
+        }
+    }
+
+    private boolean isHeld(BlockInstances block, BlockInstance instance) {
+        return evaluation.holding(block.type(), instance.address()).isPresent();
     }
 
     /** Returns a target that names a part as one that names the part's resource, and any other target as it is. */
@@ -132,7 +150,9 @@ final class BlockParts {
             return parts.values();
         }
         Part part = parts.get(key.get());
-        if (part == null) {
+        if (part == null && isHeld(block, instance)) {
+            throw new Unresolved();
+        } else if (part == null) {
             List<String> keys =
                     parts.keySet().stream().sorted().map(ValuePrinter::quote).toList();
             String choices = keys.isEmpty() ? "It has none." : "It has " + Wording.list(keys, 30) + ".";
@@ -163,7 +183,11 @@ final class BlockParts {
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
-        return Optional.of(((Composite) block.type()).parts(product.block(), product.resources()));
+        Composite type = (Composite) block.type();
+        return Optional.of(
+                isHeld(block, instance)
+                        ? type.heldParts(product.block(), product.resources())
+                        : type.parts(product.block(), product.resources()));
     }
 
     private static Entries valuesOf(Map<String, Map<String, Part>> sections) {

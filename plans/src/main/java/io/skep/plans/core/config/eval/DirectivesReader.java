@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Reads the {@code moved}, {@code removed}, {@code import} and {@code check} blocks and the output preconditions of one
@@ -77,7 +78,8 @@ final class DirectivesReader {
                     generators,
                     provisioners,
                     formerMoves,
-                    moduleInputs);
+                    moduleInputs,
+                    /* held= */ new TreeSet<>());
         }
     }
 

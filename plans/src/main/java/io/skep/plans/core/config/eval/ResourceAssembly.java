@@ -44,6 +44,7 @@ final class ResourceAssembly {
     /** For each generated resource, such as a service of a stack, the block instance that generated it. */
     private final SortedMap<Address, Address> generators = new TreeMap<>();
 
+    private final SortedSet<Address> held = new TreeSet<>();
     private final Map<Address, SortedSet<Address>> statedDependencies = new HashMap<>();
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
@@ -122,6 +123,11 @@ final class ResourceAssembly {
         }
     }
 
+    /** Returns the resources of the stacks that are held. */
+    SortedSet<Address> held() {
+        return held;
+    }
+
     AcceptanceReader acceptances() {
         return acceptances;
     }
@@ -165,6 +171,7 @@ final class ResourceAssembly {
             BlockInstances block, BlockInstance instance, EvaluatedBlock evaluated, List<Resource> produced) {
         List<List<String>> entries = instance.lifecycle().ignoredPaths();
         if (block.type() instanceof BlockType.Generating type
+                && !entries.isEmpty()
                 && !evaluated.diagnostics().hasErrors()) {
             Map<Address, List<List<String>>> paths =
                     type.ignoredPaths(evaluated, produced, entries, LifecycleReader.ignoreChangesRange(block.block()));
@@ -232,7 +239,12 @@ final class ResourceAssembly {
         EvaluatedBlock evaluated = product.block();
         List<Resource> produced = product.resources();
         Diagnostics diagnostics = evaluated.diagnostics();
-        if (diagnostics.hasErrors()) {
+        boolean isHeld = evaluation.holding(block.type(), instance.address()).isPresent();
+        if (isHeld) {
+            held.addAll(addresses(produced));
+        }
+        // Whatever depends on a stack that was never deployed must not go ahead without it.
+        if (diagnostics.hasErrors() || (isHeld && produced.isEmpty())) {
             evaluation.unresolved().add(instance.address());
         }
         if (produced.isEmpty()
@@ -262,7 +274,9 @@ final class ResourceAssembly {
                         "Duplicate resource", resource.address() + " is already declared at " + existing + ".", range);
             }
         }
-        if (!declarationRanges.containsKey(instance.address()) && !diagnostics.hasErrors()) {
+        if (!declarationRanges.containsKey(instance.address())
+                && !diagnostics.hasErrors()
+                && !(isHeld && produced.isEmpty())) {
             substituteDependencies.put(
                     instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
         }

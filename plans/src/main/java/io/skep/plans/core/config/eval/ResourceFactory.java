@@ -5,6 +5,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.EvaluationStatus.Awaits;
 import io.skep.plans.core.config.NeededFields;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Holding;
 import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -55,6 +56,10 @@ record ResourceFactory(EvaluationState evaluation, Beside files) {
                 range,
                 new Diagnostics(),
                 files);
+        Optional<Holding> holding = evaluation.holding(type, instance.address());
+        if (holding.isPresent()) {
+            return new Product(evaluated, holding.get().resourcesOf(type, instance.address(), evaluated.body()));
+        }
         NeededFields.checkMarked(type, evaluated);
         List<Resource> produced = NeededFields.resources(type, evaluated);
         if (Inspection.hasUnknowns()) {

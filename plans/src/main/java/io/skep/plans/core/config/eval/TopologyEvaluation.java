@@ -14,6 +14,7 @@ import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.config.files.ReferencedFiles;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Holding;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.config.scope.PlannedValues;
 import io.skep.plans.core.config.scope.VariableValue;
@@ -23,6 +24,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
@@ -34,7 +36,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -43,6 +47,19 @@ import java.util.stream.Stream;
 
 /** Evaluates a topology with all its modules and assembles its resources. */
 public final class TopologyEvaluation {
+
+    /** What the state can stand in for. A block of another kind, such as a hook, affects resources that do not refer to it. */
+    private static final Set<String> HOLDABLE = Set.of(
+            "stack",
+            Kinds.SERVICE,
+            Kinds.NETWORK,
+            Kinds.SECRET,
+            Kinds.CONFIG,
+            "image",
+            Kinds.VARIABLE,
+            "local",
+            "output",
+            "check");
 
     private final Path directory;
     private final ReferencedFiles files;
@@ -57,6 +74,7 @@ public final class TopologyEvaluation {
     private final EvaluationState evaluation;
     private final ModuleEvaluation root;
     private List<Acceptance> acceptances = List.of();
+    private Optional<Holding> holding = Optional.empty();
 
     public TopologyEvaluation(
             Path directory,
@@ -97,6 +115,12 @@ public final class TopologyEvaluation {
                 Optional.empty());
     }
 
+    /** Makes the evaluation take from the state what is not needed. */
+    public void hold(Holding rest) {
+        holding = Optional.of(rest);
+        evaluation.hold(rest);
+    }
+
     /**
      * Evaluates the topology as far as its errors allow.
      *
@@ -124,6 +148,15 @@ public final class TopologyEvaluation {
         declarations.skepBlocks().forEach(assembly.acceptances()::readForTopology);
         acceptances = assembly.acceptances().acceptances(directives.generators());
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
+        SortedMap<String, Value> outputs = root.evaluatedOutputs();
+        if (holding.isPresent() && !diagnostics.hasErrors()) {
+            SortedSet<Address> held = new TreeSet<>(assembly.held());
+            for (Resource stored : holdUnresolved(holding.get(), directives, outputs)) {
+                resources.put(stored.address(), stored);
+                held.add(stored.address());
+            }
+            directives = directives.withHeld(held);
+        }
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
@@ -133,18 +166,34 @@ public final class TopologyEvaluation {
                 new Topology(
                         name,
                         resources,
-                        root.evaluatedOutputs(),
+                        outputs,
                         sourceTexts,
                         nonSensitive,
                         Topology.digestOf(sourceTexts, nonSensitive),
                         directives,
                         planned.wereAsked()
-                                        || (Inspection.isActive()
+                                        || ((Inspection.isActive() || holding.isPresent())
                                                 && !evaluation.unresolved().isEmpty())
                                 ? new EvaluationStatus(
                                         new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
                                 : EvaluationStatus.FINAL),
                 assembly::statedDependencies);
+    }
+
+    /** Resolves what is left out and not needed: adds its stored outputs to {@code outputs}, and returns its stored resources. */
+    private List<Resource> holdUnresolved(Holding rest, Directives directives, SortedMap<String, Value> outputs) {
+        List<Address> parts = evaluation.unresolved().stream()
+                .filter(part -> HOLDABLE.contains(part.kind()))
+                .filter(part -> !rest.isNeeded().test(part)
+                        && !rest.isNeeded().test(directives.generators().getOrDefault(part, part)))
+                .toList();
+        parts.forEach(evaluation.unresolved()::remove);
+        rest.outputs().forEach((name, value) -> {
+            if (parts.contains(Address.of("output", name))) {
+                outputs.put(name, value);
+            }
+        });
+        return parts.stream().flatMap(part -> rest.resourcesOf(part).stream()).toList();
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */
@@ -178,7 +227,9 @@ public final class TopologyEvaluation {
         TreeMap<String, Value> nonSensitive = new TreeMap<>();
         root.variables().values().forEach((name, lazy) -> {
             if (!root.variables().isSensitive(name)) {
-                lazy.find().ifPresent(value -> nonSensitive.put(name, value));
+                evaluation
+                        .attempt(Address.of(Kinds.VARIABLE, name), lazy::find)
+                        .ifPresent(value -> nonSensitive.put(name, value));
             }
         });
         return nonSensitive;

@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.load;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.Topology;
@@ -20,6 +21,7 @@ import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.files.TopologyShapes;
 import io.skep.plans.core.config.files.VariableValueCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Holding;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.config.scope.PlannedValues;
@@ -49,6 +51,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -64,6 +67,7 @@ public final class TopologyReader {
     private final List<SourceFile> files = new ArrayList<>();
     private final SortedMap<String, List<String>> requiredProviders = new TreeMap<>();
     private Optional<ProviderCatalog> catalog = Optional.empty();
+    private Optional<Supplier<Holding>> holding = Optional.empty();
     private List<Policy> policies = List.of();
     private List<Acceptance> acceptances = List.of();
     private SensitiveValues sensitiveValues = new SensitiveValues();
@@ -89,6 +93,15 @@ public final class TopologyReader {
     /** Lets the topology use providers, and returns this reader. */
     public TopologyReader withProviders(ProviderCatalog providers) {
         catalog = Optional.of(providers);
+        return this;
+    }
+
+    /**
+     * Lets the state stand in for what is not needed, and returns this reader. A plan asks the supplier again once it has the
+     * lock, because another run may have changed the state since.
+     */
+    public TopologyReader holding(Supplier<Holding> rest) {
+        holding = Optional.of(rest);
         return this;
     }
 
@@ -271,20 +284,34 @@ public final class TopologyReader {
     private Topology evaluate(
             Evaluations evaluations, List<SourceFile> sources, PlannedValues values, Diagnostics found) {
         TopologyEvaluation evaluation = evaluations.create(values, found);
-        Topology topology = evaluation.evaluate(sources, others -> {
+        Optional<Holding> used = holding.map(Supplier::get);
+        used.ifPresent(evaluation::hold);
+        Function<UnaryOperator<Value>, Topology> evaluateAgain = others -> {
             Diagnostics later = new Diagnostics();
             Topology again = evaluate(evaluations, sources, values.next(others), later);
             // A module is parsed only once, by the first evaluation that reaches it, and its syntax errors go to the
             // reader's own diagnostics. Copy those that are new, so that every later evaluation reports them.
             diagnostics.list().stream().skip(shownCount).forEach(later::add);
             return again.with(again.evaluation().withDiagnostics(later.list()));
-        });
+        };
+        Topology topology = evaluation.evaluate(sources, evaluateAgain);
         policies = evaluation.policies();
         acceptances = evaluation.acceptances();
         sensitiveValues = evaluation.sensitiveValues();
         expressionSession = Optional.of(evaluation.expressionSession());
         validationErrors = evaluation.validationErrors();
-        return topology;
+        if (used.isEmpty()) {
+            return topology;
+        }
+        EvaluationStatus status = topology.evaluation();
+        return topology.with(new EvaluationStatus(
+                status.unresolved(),
+                status.diagnostics(),
+                others -> (!values.wereAsked() || values.agreeWith(others))
+                        && used.get()
+                                .resources()
+                                .equals(holding.orElseThrow().get().resources()),
+                evaluateAgain));
     }
 
     /**

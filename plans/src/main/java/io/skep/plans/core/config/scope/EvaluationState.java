@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.scope;
 
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
@@ -42,6 +43,7 @@ public final class EvaluationState {
 
     private final PlannedValues planned;
     private final SortedSet<Address> unresolved = new TreeSet<>();
+    private Optional<Holding> holding = Optional.empty();
     private long instances;
 
     public EvaluationState(Evaluator evaluator, Diagnostics diagnostics) {
@@ -52,6 +54,23 @@ public final class EvaluationState {
         this.planned = planned;
         this.evaluator = evaluator;
         this.diagnostics = diagnostics;
+    }
+
+    /** Makes this evaluation take from the state what is not needed. */
+    public void hold(Holding rest) {
+        holding = Optional.of(rest);
+    }
+
+    /** Returns what stands in for a block instance, or empty if it must be evaluated. */
+    public Optional<Holding> holding(BlockType type, Address instance) {
+        return holding.filter(rest -> rest.holds(type, instance));
+    }
+
+    /** Returns whether a failure need not be reported, because the state may stand in for whatever it affects. */
+    boolean tolerates(EvaluationFailure failure) {
+        return !failure.diagnostics().isEmpty()
+                && holding.filter(rest -> failure.diagnostics().stream().allMatch(rest.isMissingInput()))
+                        .isPresent();
     }
 
     /** Returns a separate evaluation whose errors are not reported. */
@@ -165,6 +184,9 @@ public final class EvaluationState {
         try {
             return Optional.of(evaluator.evaluateOrThrow(expression, scope));
         } catch (EvaluationFailure failure) {
+            if (tolerates(failure)) {
+                throw new Unresolved();
+            }
             failure.diagnostics().forEach(diagnostic -> report(explainCloudId(diagnostic, expression)));
             return Optional.empty();
         }

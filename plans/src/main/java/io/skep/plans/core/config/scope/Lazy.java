@@ -74,7 +74,10 @@ public final class Lazy<T> {
             try {
                 result = computation.get();
             } catch (EvaluationFailure failure) {
-                failure.diagnostics().forEach(evaluation::report);
+                unresolved = evaluation.tolerates(failure);
+                if (!unresolved) {
+                    failure.diagnostics().forEach(evaluation::report);
+                }
             } catch (Unresolved _) {
                 unresolved = true;
             } finally {

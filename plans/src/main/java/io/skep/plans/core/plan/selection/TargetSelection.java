@@ -49,6 +49,8 @@ import java.util.stream.Stream;
  */
 public final class TargetSelection {
     private static final int MAX_LISTED = 5;
+    private static final String FIREWALL = "firewall";
+    private static final String FIREWALL_MEMBER = "firewall_member";
 
     private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes;
@@ -214,7 +216,9 @@ public final class TargetSelection {
         TreeSet<Address> selected = new TreeSet<>();
         while (!queue.isEmpty()) {
             Address address = queue.remove();
-            if (allAddresses.contains(address) && selected.add(address)) {
+            if (allAddresses.contains(address)
+                    && !inputs.directives().held().contains(address)
+                    && selected.add(address)) {
                 inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
                 if (isRemoved(address) && !dependentsOutlive(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
@@ -227,6 +231,7 @@ public final class TargetSelection {
                         && (targets.contains(address) || !(changes.get(address) instanceof Change.NoOp))) {
                     queue.add(address.as(Kinds.BACKUP));
                 }
+                queue.addAll(portOpeners(address));
             }
         }
         if (selected.stream()
@@ -240,6 +245,26 @@ public final class TargetSelection {
                 .filter(address -> keepsSelectedImage(address, selected))
                 .toList());
         return selected;
+    }
+
+    /**
+     * Returns what a change needs so that the nodes reach each other. Firewalls admit a node only through its member, and
+     * neither depends on the other.
+     */
+    private List<Address> portOpeners(Address address) {
+        Change change = changes.getOrDefault(address, new Change.NoOp(address));
+        if (address.is(Kinds.NODE) && change.builds()) {
+            Address firewall = address.as(FIREWALL);
+            boolean mayOpenPorts = !(change instanceof Change.Update) && changes.get(firewall) instanceof Change.Update;
+            return mayOpenPorts ? List.of(address.as(FIREWALL_MEMBER), firewall) : List.of(address.as(FIREWALL_MEMBER));
+        } else if (address.is(FIREWALL) && change instanceof Change.Create) {
+            return inputs.desired().keySet().stream()
+                    .filter(member -> member.is(FIREWALL_MEMBER)
+                            && changes.get(member) instanceof Change.Create
+                            && inputs.stored(member.node()).isPresent())
+                    .toList();
+        }
+        return List.of();
     }
 
     /** Returns whether a node must get the image of a selected service, which is a part of that service's release. */

@@ -11,6 +11,8 @@ import java.util.Optional;
  * for the duration of one skep command. Implementations are thread-safe.
  */
 public interface Outside {
+    /** The summary of the error about a file that a function reads, and that is not on this machine. */
+    String NO_SUCH_FILE = "File not found";
 
     /** Rejects every request, so that merely inspecting a file never reads the environment or runs a program. */
     Outside NONE = new Outside() {

@@ -62,7 +62,8 @@ record RootDirectory(Path path, Outside outside) {
             }
             return UserFiles.readBytes(file);
         } catch (NoSuchFileException e) {
-            throw OperandException.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");
+            throw OperandException.forOperand(
+                    0, Outside.NO_SUCH_FILE, "File \"" + pathText + "\" does not exist (" + file + ").");
         } catch (IOException e) {
             throw OperandException.invalidArgument(0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
         }
