@@ -68,13 +68,9 @@ public final class HostSettings {
     public static Topology expand(Topology topology, Diagnostics diagnostics) {
         List<Resource> settings = new ArrayList<>();
         for (SettingKind kind : SettingKinds.all()) {
-            settings.addAll(topology.resources()
-                    .subMap(Address.lowerBound(kind.keyword()), Address.upperBound(kind.keyword()))
-                    .values());
+            settings.addAll(Address.ofKind(topology.resources(), kind.keyword()).values());
         }
-        settings.addAll(topology.resources()
-                .subMap(Address.lowerBound(Kinds.WIREGUARD), Address.upperBound(Kinds.WIREGUARD))
-                .values());
+        settings.addAll(Address.ofKind(topology.resources(), Kinds.WIREGUARD).values());
         return settings.isEmpty() ? topology : new HostSettings(topology, diagnostics).expand(settings);
     }
 
@@ -110,7 +106,7 @@ public final class HostSettings {
         resources.replaceAll(
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
-                        : new Resource(address, resource.spec(), dependencies(resource), resource.location()));
+                        : resource.withDependencies(dependencies(resource)));
         return topology.with(resources).with(directives(settings)).with(evaluation);
     }
 
@@ -138,8 +134,7 @@ public final class HostSettings {
             dependencies.add(host.address());
             // The setting must still wait for a dropped host if one of its values uses that host's
             // outputs.
-            OpaqueValues.origins(List.of(values)).stream()
-                    .map(origin -> Address.parse(origin.resource()))
+            Address.originsOf(values)
                     .filter(origin -> setting.dependencies().contains(origin) || Kinds.isFromProvider(origin.kind()))
                     .forEach(dependencies::add);
             resources.put(address, new Resource(address, values, dependencies, setting.location()));
@@ -174,13 +169,8 @@ public final class HostSettings {
     private static Resource restartedFor(Resource engine, Address setting) {
         NavigableSet<String> blocks = new TreeSet<>(EngineSpec.of(engine.spec()).restartsFor());
         blocks.add(setting.block().toString());
-        NavigableSet<Address> dependencies = new TreeSet<>(engine.dependencies());
-        dependencies.add(setting);
-        return new Resource(
-                engine.address(),
-                engine.spec().with(EngineSpec.RESTARTS_FOR, Values.texts(List.copyOf(blocks))),
-                dependencies,
-                engine.location());
+        Entries spec = engine.spec().with(EngineSpec.RESTARTS_FOR, Values.texts(List.copyOf(blocks)));
+        return engine.withSpec(spec).dependingOn(setting);
     }
 
     /**

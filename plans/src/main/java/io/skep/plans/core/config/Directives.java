@@ -186,45 +186,28 @@ public record Directives(
 
     /** Returns a copy with other imports. */
     public Directives withImports(SortedMap<Address, Import> others) {
-        return new Directives(
-                lifecycles,
-                moves,
-                removals,
-                others,
-                checks,
-                outputPreconditions,
-                blocks,
-                generators,
-                provisioners,
-                formerMoves,
-                moduleInputs,
-                held);
+        return with(lifecycles, others, held);
     }
 
     /** Returns a copy with other held resources. */
     public Directives withHeld(SortedSet<Address> others) {
-        return new Directives(
-                lifecycles,
-                moves,
-                removals,
-                imports,
-                checks,
-                outputPreconditions,
-                blocks,
-                generators,
-                provisioners,
-                formerMoves,
-                moduleInputs,
-                others);
+        return with(lifecycles, imports, others);
     }
 
     /** Returns a copy with other lifecycles. */
     public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
+        return with(others, imports, held);
+    }
+
+    private Directives with(
+            SortedMap<Address, Lifecycle> newLifecycles,
+            SortedMap<Address, Import> newImports,
+            SortedSet<Address> newHeld) {
         return new Directives(
-                others,
+                newLifecycles,
                 moves,
                 removals,
-                imports,
+                newImports,
                 checks,
                 outputPreconditions,
                 blocks,
@@ -232,6 +215,6 @@ public record Directives(
                 provisioners,
                 formerMoves,
                 moduleInputs,
-                held);
+                newHeld);
     }
 }

@@ -17,6 +17,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -37,6 +38,11 @@ public record PlanInputs(
         TreeSet<Address> all = new TreeSet<>(desired.keySet());
         all.addAll(state.resources().keySet());
         return all;
+    }
+
+    /** Returns the resources that this plan must not change. A destroy goes by the state alone, so it holds none. */
+    public Set<Address> held() {
+        return options.usesTopology() ? directives.held() : Set.of();
     }
 
     public Optional<Resource> desired(Address address) {

@@ -92,7 +92,7 @@ final class ChangePlanner {
         this.surveys = surveys;
         this.silentHosts = new SilentHosts(inputs);
         this.deferred = new HashSet<>(deferred);
-        this.deferred.addAll(inputs.directives().held());
+        this.deferred.addAll(inputs.held());
         this.decisions = decisions;
         this.inputs = inputs;
         this.unreachableResources = new UnreachableResources(inputs.observations());

@@ -1,18 +1,17 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.Binary;
 import io.skep.plans.hcl.syntax.Expression.Conditional;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
@@ -20,6 +19,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Unary;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
@@ -55,8 +55,8 @@ public final class ExpressionPrinter {
             case SplatItem _ -> splatItemText;
             case GetAttribute get -> format(get.source()) + "." + get.name();
             case GetIndex get -> format(get.source()) + "[" + format(get.key()) + "]";
-            case AttributeSplat splat -> formatSplat(format(splat.source()) + ".*", splat.itemExpression());
-            case FullSplat splat -> formatSplat(format(splat.source()) + "[*]", splat.itemExpression());
+            case Splat splat ->
+                formatSplat(format(splat.source()) + (splat.attributesOnly() ? ".*" : "[*]"), splat.itemExpression());
             case FunctionCall call ->
                 call.name() + "(" + formatList(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
             case Unary unary -> unary.operator().symbol() + format(unary.operand());
@@ -69,10 +69,10 @@ public final class ExpressionPrinter {
             case ObjectConstructor object ->
                 object.entries().stream().map(this::formatEntry).collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection())
-                        + format(loop.value()) + formatCondition(loop.condition()) + "]";
+                "[" + formatHeader(loop.header()) + " : " + format(loop.value()) + formatCondition(loop.condition())
+                        + "]";
             case ForObject loop ->
-                "{" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.key())
+                "{" + formatHeader(loop.header()) + " : " + format(loop.key())
                         + " => " + format(loop.value()) + (loop.grouping() ? "..." : "")
                         + formatCondition(loop.condition()) + "}";
             case Parentheses parentheses -> "(" + format(parentheses.inner()) + ")";
@@ -100,8 +100,9 @@ public final class ExpressionPrinter {
         return format(entry.key()) + " = " + format(entry.value());
     }
 
-    private String formatLoopHeader(@Nullable String key, String value, Expression collection) {
-        return "for " + (key == null ? "" : key + ", ") + value + " in " + format(collection) + " : ";
+    private String formatHeader(LoopHeader header) {
+        String key = header.keyVariable() == null ? "" : header.keyVariable() + ", ";
+        return "for " + key + header.valueVariable() + " in " + format(header.collection());
     }
 
     private String formatCondition(@Nullable Expression condition) {
@@ -140,8 +141,7 @@ public final class ExpressionPrinter {
                         formatParts(conditional.whenFalse()),
                         "%{endif}");
             case TemplatePart.ForDirective loop ->
-                "%{for " + (loop.keyVariable() == null ? "" : loop.keyVariable() + ", ") + loop.valueVariable() + " in "
-                        + format(loop.collection()) + "}" + concatenate(formatParts(loop.body()), "%{endfor}");
+                "%{" + formatHeader(loop.header()) + "}" + concatenate(formatParts(loop.body()), "%{endfor}");
         };
     }
 }

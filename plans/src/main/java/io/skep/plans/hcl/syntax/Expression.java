@@ -17,8 +17,7 @@ public sealed interface Expression
                 Expression.Variable,
                 Expression.GetAttribute,
                 Expression.GetIndex,
-                Expression.AttributeSplat,
-                Expression.FullSplat,
+                Expression.Splat,
                 Expression.SplatItem,
                 Expression.FunctionCall,
                 Expression.Unary,
@@ -45,8 +44,7 @@ public sealed interface Expression
             case TemplateWrap wrap -> List.of(wrap.inner());
             case GetAttribute get -> List.of(get.source());
             case GetIndex get -> List.of(get.source(), get.key());
-            case AttributeSplat splat -> List.of(splat.source(), splat.itemExpression());
-            case FullSplat splat -> List.of(splat.source(), splat.itemExpression());
+            case Splat splat -> List.of(splat.source(), splat.itemExpression());
             case FunctionCall call -> call.arguments();
             case Unary unary -> List.of(unary.operand());
             case Binary binary -> List.of(binary.left(), binary.right());
@@ -57,8 +55,8 @@ public sealed interface Expression
                 object.entries().stream()
                         .flatMap(entry -> Stream.of(entry.key(), entry.value()))
                         .toList();
-            case ForTuple loop -> withoutNulls(loop.collection(), loop.value(), loop.condition());
-            case ForObject loop -> withoutNulls(loop.collection(), loop.key(), loop.value(), loop.condition());
+            case ForTuple loop -> withoutNulls(loop.header().collection(), loop.value(), loop.condition());
+            case ForObject loop -> withoutNulls(loop.header().collection(), loop.key(), loop.value(), loop.condition());
             case Parentheses parentheses -> List.of(parentheses.inner());
         };
     }
@@ -97,19 +95,13 @@ public sealed interface Expression
     record GetIndex(Expression source, Expression key, boolean legacy, SourceRange range) implements Expression {}
 
     /**
-     * An attribute-only splat, {@code source.*.a.b}. Bracket indexes that follow apply to the whole result.
+     * A splat. The full form, {@code source[*].a[0]}, applies all traversal steps after the operator to each element.
      *
      * @param itemExpression the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
+     * @param attributesOnly whether it is written {@code source.*.a.b}, after which bracket indexes apply to the whole result
      */
-    record AttributeSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
-
-    /**
-     * A full splat, {@code source[*].a[0]}.
-     *
-     * @param itemExpression the expression that is evaluated for every element. It includes all traversal steps after the splat
-     *     operator, and a {@link SplatItem} inside it stands for the element.
-     */
-    record FullSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
+    record Splat(Expression source, Expression itemExpression, boolean attributesOnly, SourceRange range)
+            implements Expression {}
 
     /**
      * A placeholder for the current element in the {@code itemExpression} of the nearest enclosing splat. Its range is that
@@ -168,16 +160,11 @@ public sealed interface Expression
     record ObjectEntry(Expression key, Expression value, SourceRange range) {}
 
     /**
-     * A for-expression that produces a list, {@code [for key, value in collection : value if condition]}. {@code
-     * keyVariable} and {@code condition} are optional.
+     * A for-expression that produces a list, {@code [for key, value in collection : value if condition]}. The
+     * condition is optional.
      */
     record ForTuple(
-            @Nullable String keyVariable,
-            String valueVariable,
-            Expression collection,
-            Expression value,
-            @Nullable Expression condition,
-            SourceRange range)
+            LoopHeader header, Expression value, @Nullable Expression condition, SourceRange range)
             implements Expression {}
 
     /**
@@ -185,9 +172,7 @@ public sealed interface Expression
      * grouping} is set, values with the same key are collected in a list.
      */
     record ForObject(
-            @Nullable String keyVariable,
-            String valueVariable,
-            Expression collection,
+            LoopHeader header,
             Expression key,
             Expression value,
             boolean grouping,

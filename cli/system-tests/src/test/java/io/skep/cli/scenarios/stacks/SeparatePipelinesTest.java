@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,7 @@ class SeparatePipelinesTest {
 
         fleet.runExpecting(1, "plan");
         assertThat(fleet.runSuccessfully("plan", "-target=stack.shop", "-out=shop.plan"))
-                .contains("0 to add, 1 to change, 0 to destroy", "left unchanged")
+                .contains("0 to add, 1 to change, 0 to destroy", "Taken from the state")
                 .doesNotContain("Warning");
         fleet.runSuccessfully("apply", "shop.plan");
         writeShop("shop:3");
@@ -141,7 +142,7 @@ class SeparatePipelinesTest {
         Fleet fleet = deploy(SHOP + BLOG + PROXY);
         deleteSecrets();
         if (hasVariables) {
-            write("skep.skepvars", SECRETS.get("skep.skepvars"));
+            write("skep.skepvars", Objects.requireNonNull(SECRETS.get("skep.skepvars")));
         }
 
         assertThat(fleet.runSuccessfully("status")).contains("blog_web");
@@ -196,7 +197,7 @@ class SeparatePipelinesTest {
 
         assertThat(othersThanShop(fleet)).isEqualTo(before);
         fleet.runSuccessfully("status");
-        write("blog.env", SECRETS.get("blog.env"));
+        write("blog.env", Objects.requireNonNull(SECRETS.get("blog.env")));
         write("Dockerfile", "FROM base:1\n");
         fleet.runSuccessfully("plan", "-detailed-exitcode");
     }
@@ -215,6 +216,31 @@ class SeparatePipelinesTest {
         assertThat(fleet.runSuccessfully("plan", "-target=stack.blog", "-target=module.caddy"))
                 .contains("service.blog_web", "service.reload")
                 .doesNotContain("service.proxy", "service.shop_web will");
+    }
+
+    @Test
+    void an_application_is_removed_without_the_secrets_of_the_other() throws IOException {
+        Fleet fleet = deploy(SHOP + BLOG);
+        List<String> before = othersThanShop(fleet);
+        deleteSecrets();
+        fleet.edit(SHOP, "");
+
+        fleet.runSuccessfully("apply", "-auto-approve", "-target=stack.shop");
+
+        assertThat(fleet.runSuccessfully("state", "list")).doesNotContain("shop_");
+        assertThat(othersThanShop(fleet)).isEqualTo(before);
+    }
+
+    @Test
+    void a_destroy_respects_the_protection_of_a_stack_that_is_not_read() throws IOException {
+        Fleet fleet = deploy(SHOP
+                + BLOG.replace(
+                        "lifecycle { ignore_changes = [replicas] }",
+                        "depends_on = [stack.shop]\nlifecycle { prevent_destroy = true }"));
+        deleteSecrets();
+
+        assertThat(fleet.runExpecting(1, "plan", "-destroy", "-target=stack.shop"))
+                .contains("Resource cannot be destroyed", "service.blog_web");
     }
 
     private Fleet deploy(String blocks) throws IOException {

@@ -325,7 +325,7 @@ final class BlockInstances {
      * Returns the instance with its evaluated lifecycle, whose expressions may reference the instance as {@code self}.
      */
     private BlockInstance applyLifecycle(BlockInstance instance, Scope instanceScope) {
-        if (!hasLifecycle() || evaluation.holding(type, instance.address()).isPresent()) {
+        if (!hasLifecycle()) {
             return instance;
         }
         Lazy<Lifecycle> lifecycle = new Lazy<>(

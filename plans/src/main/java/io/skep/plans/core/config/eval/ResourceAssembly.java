@@ -171,7 +171,6 @@ final class ResourceAssembly {
             BlockInstances block, BlockInstance instance, EvaluatedBlock evaluated, List<Resource> produced) {
         List<List<String>> entries = instance.lifecycle().ignoredPaths();
         if (block.type() instanceof BlockType.Generating type
-                && !entries.isEmpty()
                 && !evaluated.diagnostics().hasErrors()) {
             Map<Address, List<List<String>>> paths =
                     type.ignoredPaths(evaluated, produced, entries, LifecycleReader.ignoreChangesRange(block.block()));
@@ -221,7 +220,7 @@ final class ResourceAssembly {
                         resource.address(),
                         Objects.requireNonNull(lifecycles.get(variable)),
                         (own, rules) -> own.withPreconditions(rules.preconditions())));
-        return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
+        return resource.withDependencies(dependencies);
     }
 
     private void resolveDependency(Address dependency, SortedSet<Address> result, SortedSet<Address> visited) {
@@ -255,7 +254,8 @@ final class ResourceAssembly {
                     block.block().title() + " creates no resource, so it cannot have a lifecycle block.",
                     range);
         }
-        Function<Address, List<List<String>>> ignored = ignoredPaths(block, instance, evaluated, produced);
+        Function<Address, List<List<String>>> ignored =
+                isHeld ? _ -> List.of() : ignoredPaths(block, instance, evaluated, produced);
         for (Resource resource : produced) {
             recordLifecycle(instance, resource.address(), ignored.apply(resource.address()));
             if (block.type() instanceof BlockType.Generating) {

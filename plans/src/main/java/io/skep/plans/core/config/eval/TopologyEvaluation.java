@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -150,7 +149,7 @@ public final class TopologyEvaluation {
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
         SortedMap<String, Value> outputs = root.evaluatedOutputs();
         if (holding.isPresent() && !diagnostics.hasErrors()) {
-            SortedSet<Address> held = new TreeSet<>(assembly.held());
+            TreeSet<Address> held = new TreeSet<>(assembly.held());
             for (Resource stored : holdUnresolved(holding.get(), directives, outputs)) {
                 resources.put(stored.address(), stored);
                 held.add(stored.address());

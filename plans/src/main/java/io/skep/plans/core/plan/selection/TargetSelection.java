@@ -216,9 +216,7 @@ public final class TargetSelection {
         TreeSet<Address> selected = new TreeSet<>();
         while (!queue.isEmpty()) {
             Address address = queue.remove();
-            if (allAddresses.contains(address)
-                    && !inputs.directives().held().contains(address)
-                    && selected.add(address)) {
+            if (allAddresses.contains(address) && !inputs.held().contains(address) && selected.add(address)) {
                 inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
                 if (isRemoved(address) && !dependentsOutlive(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
@@ -323,8 +321,7 @@ public final class TargetSelection {
         }
         // A dependent that is replaced goes along only if this dependency forces its replacement.
         ResourceType type = inputs.types().of(dependent);
-        Stream<Resource> stored = inputs.stored(dependent).stream()
-                .map(state -> new Resource(dependent, state.spec(), state.dependencies(), ""));
+        Stream<Resource> stored = inputs.stored(dependent).stream().map(ResourceState::toResource);
         return Stream.concat(inputs.desired(dependent).stream(), stored)
                         .anyMatch(resource -> type.coupling(resource, dependency) == Coupling.REPLACED)
                 || Diffing.of(type)
