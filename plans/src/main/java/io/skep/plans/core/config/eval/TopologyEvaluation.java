@@ -186,7 +186,7 @@ public final class TopologyEvaluation {
                 .filter(part -> !rest.isNeeded().test(part)
                         && !rest.isNeeded().test(directives.generators().getOrDefault(part, part)))
                 .toList();
-        parts.forEach(evaluation.unresolved()::remove);
+        evaluation.unresolved().removeAll(Set.copyOf(parts));
         rest.outputs().forEach((name, value) -> {
             if (parts.contains(Address.of("output", name))) {
                 outputs.put(name, value);
