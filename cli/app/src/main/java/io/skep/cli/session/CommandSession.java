@@ -5,6 +5,7 @@ import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.PartialTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.report.HumanReporter;
@@ -38,6 +39,7 @@ import io.skep.plans.order.RejectionTracker;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -199,26 +201,36 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
      * Runs an action that plans the topology in the working directory. If the topology has errors, reports them and
      * fails without running the action. Warnings are not reported here, because they are shown with the plan.
      *
-     * <p>A command that makes no plan uses one of the next three methods. Each tolerates more than the one before.
+     * <p>A command that makes no plan uses one of the next four methods. Each tolerates more than the one before.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
-        LoadedTopology loaded = readTopology();
+        LoadedTopology loaded = partial().forTargets(readTopology(), options.targets());
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
+        List<Address> held = PartialTopology.heldBlocks(loaded);
+        if (!held.isEmpty()) {
+            reporter.hint("Taken from the state, not from the topology: " + Wording.list(held, 5) + ".");
+        }
         return run(loaded, loaded.topology().isPresent() ? List.of() : loaded.problems(), action);
     }
 
     /**
-     * Runs an action that needs a valid topology but makes no plan. "Current" means that the data sources are read now if
+     * Runs an action that needs a valid topology but makes no plan. The data sources are read now if
      * the values in the state are not enough to evaluate the topology.
      */
-    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
+    public ExitCode withWholeTopology(TopologyAction action) throws InterruptedException {
         return runWithoutPlan(readTopologyAndDataSources(), action);
+    }
+
+    /** Runs an action on what has been applied. The state stands in for a stack that cannot be read, as without its secrets. */
+    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
+        return runWithoutPlan(withReadableStacks(readTopologyAndDataSources()), action);
     }
 
     /** Runs an action that only reads the cluster. If a provider is unusable, the topology is built from the state. */
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
         LoadedTopology loaded = readTopologyAndDataSources();
-        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : loaded, action);
+        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : withReadableStacks(loaded), action);
     }
 
     /**
@@ -233,7 +245,17 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             boolean reachesHosts = store().load().map(fallback::canReachHosts).orElse(false);
             return runWithoutPlan(reachesHosts ? fallback : loaded, action);
         }
-        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : loaded, action);
+        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : withReadableStacks(loaded), action);
+    }
+
+    private LoadedTopology withReadableStacks(LoadedTopology whole) {
+        LoadedTopology loaded = partial().forCommand(whole);
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
+        return loaded;
+    }
+
+    private PartialTopology partial() {
+        return new PartialTopology(skep, components, options.variables().inputs(skep.directory()), this::readableState);
     }
 
     /** Returns a topology that is built from the state, or {@code loaded} if there is no state. */

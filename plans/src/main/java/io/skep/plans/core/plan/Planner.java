@@ -14,6 +14,7 @@ import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PlannedOutputs;
 import io.skep.plans.core.diff.Provisioners;
 import io.skep.plans.core.diff.UnsetVariables;
+import io.skep.plans.core.diff.UnwatchedFields;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
@@ -248,6 +249,7 @@ public final class Planner {
                 changePlanner::resolveKnown,
                 diagnostics,
                 failedConditions);
+        UnwatchedFields unwatched = UnwatchedFields.of(inputs, selectedChanges.values());
         // Forecasts are what the plan stores about its consequences, such as the services that will restart.
         PlanMetadata metadata = new PlanMetadata(
                 options.mode(),
@@ -256,7 +258,9 @@ public final class Planner {
                 importIds(inputs, selected),
                 conditions.evaluateConditions(selected, draft.isPartial()),
                 conditions.evaluateChecks(),
-                ignoredFields(topology, moves, inputs).overlaidWith(rules.forecast(context)),
+                ignoredFields(topology, moves, inputs)
+                        .overlaidWith(unwatched.toStored())
+                        .overlaidWith(rules.forecast(context)),
                 selection(inputs, draft.owners()),
                 ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown),
                 omissions);
@@ -272,7 +276,7 @@ public final class Planner {
                 Drift.detect(inputs, selected),
                 List.copyOf(selectedChanges.values()),
                 steps,
-                fingerprints(inputs, selected),
+                fingerprints(inputs, selected, unwatched),
                 outputs,
                 MountedFiles.addTo(
                         topology.sources(), draft.ofSelected(inputs.desired()).values()),
@@ -321,7 +325,7 @@ public final class Planner {
                 drift,
                 noOps,
                 List.of(),
-                fingerprints(inputs, stored),
+                fingerprints(inputs, stored, new UnwatchedFields(new TreeMap<>())),
                 inputs.state().outputs(),
                 topology.sources(),
                 topology.variables(),
@@ -382,14 +386,16 @@ public final class Planner {
                 .withHint("Remove one of these references or depends_on entries.");
     }
 
-    private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
+    private SortedMap<Address, String> fingerprints(
+            PlanInputs inputs, SortedSet<Address> selected, UnwatchedFields unwatched) {
         TreeMap<Address, String> fingerprints = new TreeMap<>();
         // Data sources and provider configurations get no fingerprint. A data source may answer differently each time,
         // which would make every plan stale, and the plan already holds the values that it uses.
         selected.stream()
                 .filter(address -> !Kinds.isPassive(address.kind()))
-                .forEach(address ->
-                        fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
+                .forEach(address -> fingerprints.put(
+                        address,
+                        ObservedFingerprint.of(unwatched.watched(address, inputs.observed(address)), digests)));
         return fingerprints;
     }
 }

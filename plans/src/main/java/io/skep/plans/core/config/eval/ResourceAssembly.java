@@ -44,6 +44,7 @@ final class ResourceAssembly {
     /** For each generated resource, such as a service of a stack, the block instance that generated it. */
     private final SortedMap<Address, Address> generators = new TreeMap<>();
 
+    private final SortedSet<Address> held = new TreeSet<>();
     private final Map<Address, SortedSet<Address>> statedDependencies = new HashMap<>();
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
@@ -120,6 +121,11 @@ final class ResourceAssembly {
             all.keySet().removeAll(Set.copyOf(dropped));
             unresolved.addAll(dropped);
         }
+    }
+
+    /** Returns the resources of the stacks that are held. */
+    SortedSet<Address> held() {
+        return held;
     }
 
     AcceptanceReader acceptances() {
@@ -232,7 +238,12 @@ final class ResourceAssembly {
         EvaluatedBlock evaluated = product.block();
         List<Resource> produced = product.resources();
         Diagnostics diagnostics = evaluated.diagnostics();
-        if (diagnostics.hasErrors()) {
+        boolean isHeld = evaluation.holding(block.type(), instance.address()).isPresent();
+        if (isHeld) {
+            held.addAll(addresses(produced));
+        }
+        // Whatever depends on a stack that was never deployed must not go ahead without it.
+        if (diagnostics.hasErrors() || (isHeld && produced.isEmpty())) {
             evaluation.unresolved().add(instance.address());
         }
         if (produced.isEmpty()
@@ -243,7 +254,8 @@ final class ResourceAssembly {
                     block.block().title() + " creates no resource, so it cannot have a lifecycle block.",
                     range);
         }
-        Function<Address, List<List<String>>> ignored = ignoredPaths(block, instance, evaluated, produced);
+        Function<Address, List<List<String>>> ignored =
+                isHeld ? _ -> List.of() : ignoredPaths(block, instance, evaluated, produced);
         for (Resource resource : produced) {
             recordLifecycle(instance, resource.address(), ignored.apply(resource.address()));
             if (block.type() instanceof BlockType.Generating) {
@@ -262,7 +274,9 @@ final class ResourceAssembly {
                         "Duplicate resource", resource.address() + " is already declared at " + existing + ".", range);
             }
         }
-        if (!declarationRanges.containsKey(instance.address()) && !diagnostics.hasErrors()) {
+        if (!declarationRanges.containsKey(instance.address())
+                && !diagnostics.hasErrors()
+                && !(isHeld && produced.isEmpty())) {
             substituteDependencies.put(
                     instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
         }
