@@ -357,5 +357,16 @@ public final class SettingWarnings {
                     + " the port is meant to be public, list it in an `allow` block of the firewall of the hosts"
                     + " that clients connect to.");
 
+    public static final WarningType PING_HIDES_FAILURE = WarningType.hazard(
+            Risk.DATA,
+            "ping-hides-failure",
+            "A failed run reports success",
+            "The `failure` URL of a `ping` block tells the monitor that all is well, so a failed backup, drill or"
+                    + " job raises no alert. The URL that Uptime Kuma offers for copying has `status=up` in its query,"
+                    + " and what you append to it does not change that.",
+            "Cut the monitor's URL off at its `?`. Then end the `failure` URL with `?status=down` for Uptime Kuma,"
+                    + " or with `/fail` for Healthchecks. Without a `failure` URL, the monitor alerts you of the"
+                    + " missing report.");
+
     private SettingWarnings() {}
 }

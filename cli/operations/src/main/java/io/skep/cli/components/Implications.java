@@ -8,6 +8,7 @@ import io.skep.provision.engine.EngineCertificates;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.UnitOpenings;
 import io.skep.provision.setting.HostSettings;
+import io.skep.provision.timer.FailurePings;
 import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.timer.TimerType;
@@ -33,6 +34,7 @@ final class Implications {
             // These two add package blocks, which the next one expands into a resource for each host.
             DeclaredVolumes::complete,
             editing(TimerType::addCurlForPings),
+            FailurePings::check,
             HostSettings::expand,
             TunnelResources::complete,
             editing(EngineCertificates::addAuthority),

@@ -1,17 +1,21 @@
 package io.skep.cli.scenarios.settings;
 
+import static io.skep.plans.testing.ExpectedWarnings.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.provision.warning.SettingWarnings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the URLs of {@code ping} blocks reach the hosts. A simulated timer never calls them. */
 class PingsTest extends FleetFixture {
@@ -116,6 +120,44 @@ class PingsTest extends FleetFixture {
         writeTopology(TOPOLOGY.replace(from, to));
 
         assertThat(run(1, "plan", "-no-color")).contains(error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /api/push/a?status=up&msg=OK&ping=?status=down | has status=up
+            /api/push/a?status=up&msg=OK&ping=/fail        | has status=up
+            /api/push/a?msg=OK?status=down                 | gives Uptime Kuma no status
+            /api/push/a                                    | gives Uptime Kuma no status
+            /check?create=1/fail                           | has /fail in its query
+            /same                                          | is the one for success
+            """)
+    void a_failure_url_that_reports_success_is_a_hazard(String ending, String reason) throws IOException {
+        String output = planWithFailureUrls(ending);
+
+        assertRaised(SettingWarnings.PING_HIDES_FAILURE, output);
+        assertThat(output)
+                .contains(
+                        "in ping.failure of service.report " + reason,
+                        "in ping.failure of service.shop_mail " + reason,
+                        "in ping.failure of backup.db " + reason,
+                        "in drill.ping.failure of backup.db " + reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/push/a?status=down", "/api/push/a?status=up&status=down", "/check/fail?create=1"})
+    void a_failure_url_that_reports_failure_gets_no_warning(String ending) throws IOException {
+        assertThat(planWithFailureUrls(ending)).doesNotContain(SettingWarnings.PING_HIDES_FAILURE.id());
+    }
+
+    private String planWithFailureUrls(String ending) throws IOException {
+        writeTopology(TOPOLOGY.replaceAll(
+                "ping \\{.*",
+                Matcher.quoteReplacement(
+                        "ping {\nsuccess = \"${var.url}/same\"\nfailure = \"${var.url}" + ending + "\"\n}")));
+        Path compose = directory.resolve("compose.yaml");
+        Files.writeString(
+                compose, Files.readString(compose).replace("/job-shop_mail", "/same\", failure: \"${URL}" + ending));
+        return run(0, "plan", "-full");
     }
 
     private void applyAndCompare() {
