@@ -6,7 +6,9 @@ import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +71,47 @@ class InitAnonymousVolumesTest extends CommandFixture {
                         "web:/media = web-media",
                         "web:/srv/my files = web-my-files",
                         "web:/var/lib/ghost/content = web-content");
+    }
+
+    @Test
+    void a_reference_that_does_not_tell_the_volumes_gets_a_note_and_no_volume() throws IOException {
+        write("Dockerfile", "FROM postgis/postgis AS base\nFROM base\n");
+
+        String report = init("""
+                gis: { image: postgis/postgis }
+                pinned: { image: "postgres@sha256:%1$s" }
+                suite: { image: "postgres:bullseye", volumes: ["./Dockerfile:/etc/notes"] }
+                built: { build: . }
+                cache: { image: "redis:8" }
+                fork: { image: "valkey/valkey:7.2" }
+                couch: { image: "couchdb@sha256:%1$s" }
+                mounted: { image: "redis:8", volumes: ["db:/data"] }
+                newest: { image: postgres }
+                queue: { image: "redis:7.4-alpine" }
+                search: { image: "couchdb:3.5-nouveau" }
+                vector: { image: "pgvector/pgvector:0.8.0-pg17@sha256:%1$s" }
+                """.formatted("a".repeat(64)));
+
+        assertThat(entries())
+                .containsExactly(
+                        "newest:/var/lib/postgresql = newest-postgresql",
+                        "queue:/data = queue-data",
+                        "search:/opt/nouveau/data = search-data",
+                        "vector:/var/lib/postgresql/data = vector-data");
+        assertThat(Pattern.compile("(\\w+): The image's tag does not tell")
+                        .matcher(report)
+                        .results()
+                        .map(note -> note.group(1)))
+                .containsExactlyInAnyOrder("gis", "pinned", "suite", "built", "cache", "fork", "couch");
+    }
+
+    @Test
+    void a_volume_that_the_topology_has_stays_whatever_the_image_becomes() throws IOException {
+        init("cache: { image: \"redis:7\" }\n");
+        Path compose = directory.resolve("compose.yaml");
+        Files.writeString(compose, Files.readString(compose).replace("redis:7", "redis:8"));
+
+        assertThat(succeed("plan", "-full")).contains("redis:8", LocalVolumeSpec.constraint("site_cache-data"));
     }
 
     private String init(String services) throws IOException {

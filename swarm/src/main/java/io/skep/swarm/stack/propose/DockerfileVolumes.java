@@ -24,22 +24,27 @@ final class DockerfileVolumes {
 
     private final Map<String, String> arguments;
     private final Map<String, String> variables = new HashMap<>();
-    private final Map<String, List<String>> pathsByStage = new HashMap<>();
-    private List<String> paths = new ArrayList<>();
+    private final Map<String, Found> stages = new HashMap<>();
+    private Found stage = new Found(new ArrayList<>(), false);
+
+    /** @param hasUndecidedBase whether the base may add paths that its reference does not tell */
+    record Found(List<String> paths, boolean hasUndecidedBase) {}
 
     private DockerfileVolumes(Map<String, String> arguments) {
         this.arguments = arguments;
     }
 
     /** Returns the paths of the stage {@code target}, or of the last stage. */
-    static List<String> of(String dockerfile, Map<String, String> arguments, Optional<String> target) {
+    static Found of(String dockerfile, Map<String, String> arguments, Optional<String> target) {
         DockerfileVolumes volumes = new DockerfileVolumes(arguments);
         String joined = dockerfile.replaceAll("(?m)^\\h*#.*\\R?", "").replaceAll("\\\\\\h*\\R", " ");
         HEREDOC.matcher(joined).replaceAll("").lines().forEach(volumes::follow);
-        return target.map(volumes.pathsByStage::get).orElse(volumes.paths).stream()
+        Found built = target.map(volumes.stages::get).orElse(volumes.stage);
+        List<String> paths = built.paths().stream()
                 .filter(path -> path.startsWith("/") && !path.contains("$"))
                 .map(ImageVolumes::clean)
                 .toList();
+        return new Found(paths, built.hasUndecidedBase());
     }
 
     private void follow(String instruction) {
@@ -53,7 +58,7 @@ final class DockerfileVolumes {
         }
         switch (words.getFirst().toUpperCase(Locale.ROOT)) {
             case "FROM" -> startStage(operands);
-            case "VOLUME" -> paths.addAll(operands);
+            case "VOLUME" -> stage.paths().addAll(operands);
             case "ARG" -> operands.forEach(operand -> define(operand, arguments));
             case "ENV" -> {
                 boolean isOldForm = !operands.getFirst().contains("=");
@@ -66,10 +71,12 @@ final class DockerfileVolumes {
     }
 
     private void startStage(List<String> operands) {
-        String base = operands.getFirst();
-        paths = new ArrayList<>(pathsByStage.getOrDefault(base, KnownImageVolumes.of(new ImageName(base))));
+        ImageName image = new ImageName(operands.getFirst());
+        Found base = stages.getOrDefault(
+                image.text(), new Found(KnownImageVolumes.of(image), KnownImageVolumes.isUndecided(image)));
+        stage = new Found(new ArrayList<>(base.paths()), base.hasUndecidedBase());
         if (operands.size() > 1) {
-            pathsByStage.put(operands.getLast(), paths);
+            stages.put(operands.getLast(), stage);
         }
     }
 

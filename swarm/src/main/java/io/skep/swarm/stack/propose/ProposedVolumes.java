@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
@@ -32,7 +33,10 @@ public final class ProposedVolumes {
         project.services().keySet().stream()
                 .map(name -> new ServiceTraits(project, name))
                 .filter(service -> !isJob(service))
-                .forEach(service -> paths(service).forEach(path -> propose(service, path)));
+                .forEach(service -> {
+                    paths(service).forEach(path -> propose(service, path));
+                    noteUndecidedImage(service);
+                });
     }
 
     /** Returns the project with the proposed mounts. */
@@ -92,19 +96,44 @@ public final class ProposedVolumes {
 
     private List<String> imagePaths(ServiceTraits service) {
         Mapping definition = service.definition();
-        if (!definition.has("build")) {
-            return KnownImageVolumes.of(new ImageName(definition.text("image").orElse("")));
-        }
+        return definition.has("build")
+                ? dockerfile(definition).map(DockerfileVolumes.Found::paths).orElse(List.of())
+                : KnownImageVolumes.of(imageOf(definition));
+    }
+
+    private static ImageName imageOf(Mapping definition) {
+        return new ImageName(definition.text("image").orElse(""));
+    }
+
+    private Optional<DockerfileVolumes.Found> dockerfile(Mapping definition) {
         Mapping build = definition.mapping("build");
         Path dockerfile = project.files()
                 .path(build.text("context").orElse(project.directory()))
                 .resolve(build.text("dockerfile").orElse("Dockerfile"));
         try {
             String text = new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8);
-            return DockerfileVolumes.of(text, ComposeMerger.strings(build, "args"), build.text("target"));
+            return Optional.of(DockerfileVolumes.of(text, ComposeMerger.strings(build, "args"), build.text("target")));
         } catch (IOException _) {
             // Loading the stack reports a build without a Dockerfile.
-            return List.of();
+            return Optional.empty();
+        }
+    }
+
+    /** Says nothing of a service that has chosen a place for its data. The apply checks that place. */
+    private void noteUndecidedImage(ServiceTraits service) {
+        Mapping definition = service.definition();
+        boolean isUndecided = definition.has("build")
+                ? dockerfile(definition)
+                        .map(DockerfileVolumes.Found::hasUndecidedBase)
+                        .orElse(false)
+                : KnownImageVolumes.isUndecided(imageOf(definition));
+        boolean hasPlaceForData = Stream.concat(
+                        AnonymousMounts.coveredPaths(definition).stream(), paths(service).stream())
+                .anyMatch(KnownImageVolumes.UNDECIDED_PATHS::contains);
+        if (isUndecided && !hasPlaceForData) {
+            notes.add(service.name() + ": The image's tag does not tell whether it has a VOLUME, or where, so skep"
+                    + " declares no volume. Files outside its mounts are lost with each task. To keep them, mount a"
+                    + " volume at its data directory. The first apply reads the image, and names each VOLUME.");
         }
     }
 
