@@ -33,7 +33,10 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
         List<String> arguments = words.subList(2, words.size());
         switch (words.getFirst()) {
             case "configure" -> configure(directory, arguments, machine);
-            case "peers" -> files.replace(directory + "peers", String.join("\n", arguments));
+            case "peers" -> {
+                files.replace(directory + "peers", String.join("\n", arguments));
+                files.remove(directory + "control");
+            }
             case "remove" -> files.keySet().removeIf(path -> path.startsWith(directory));
             default -> {}
         }
@@ -61,7 +64,7 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
         files.putIfAbsent(directory + "peers", "");
     }
 
-    /** Gives the answers of all verbs at once. A simulated key is its own public key. */
+    /** Gives the answers of all verbs at once. A simulated key is its own public key, and a script other than the current one is its own digest. */
     private String describe(String directory) {
         if (!files.containsKey(directory + "key")) {
             return "";
@@ -74,7 +77,7 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
                 .formatted(
                         files.get(directory + "key"),
                         files.get(directory + "settings"),
-                        Sha256.hex(TunnelControl.SCRIPT),
+                        files.getOrDefault(directory + "control", Sha256.hex(TunnelControl.SCRIPT)),
                         peers);
     }
 }

@@ -21,18 +21,30 @@ import java.util.stream.Stream;
 record TunnelControl(Address host, String device) {
 
     static final String SCRIPT = Scripts.load(TunnelControl.class, "control.sh");
+
+    /** The digest of the script of 0.6.0, which at boot gives up on a name that does not resolve. */
+    private static final String SCRIPT_OF_0_6_0 = "5246fb9b2485cca5bbd78c33890ad32f2e1901a40dda8abea1bd4ef4ae6e29ea";
+
     static final List<String> PROGRAM = List.of("sh", "-c", SCRIPT, "control");
 
     /**
      * What a host has stored.
      *
      * @param loaded whether the interface is as those files say
-     * @param hasCurrentScript whether this version's script loads them at boot
+     * @param script the digest of the script that loads them at boot
      */
-    record Status(
-            String publicKey, List<String> settings, List<String> peers, boolean loaded, boolean hasCurrentScript) {
+    record Status(String publicKey, List<String> settings, List<String> peers, boolean loaded, String script) {
         String address() {
             return settings.getFirst().replaceFirst("/.*", "");
+        }
+
+        boolean hasKnownScript() {
+            return script.equals(Sha256.hex(SCRIPT)) || script.equals(SCRIPT_OF_0_6_0);
+        }
+
+        /** Returns whether the script lacks what the peers need. Without a name to resolve, the earlier one is as good. */
+        boolean hasOutdatedScript() {
+            return script.equals(SCRIPT_OF_0_6_0) && peers.stream().anyMatch(MeshPeer::hasNamedEndpoint);
         }
     }
 
@@ -47,7 +59,7 @@ record TunnelControl(Address host, String device) {
                         List.of(answers(result, "settings").getFirst().split(" ", -1)),
                         answers(result, "peer"),
                         !answers(result, "loaded").isEmpty(),
-                        answers(result, "control").contains(Sha256.hex(SCRIPT))));
+                        String.join("", answers(result, "control"))));
     }
 
     /** Configures the interface and returns its public key. The host makes a key if it has none, or the retired one. */
@@ -56,13 +68,11 @@ record TunnelControl(Address host, String device) {
         List<String> arguments = new ArrayList<>(List.of(spec.network().toString()));
         arguments.addAll(spec.settings(address));
         arguments.add(retiredKey);
-        Command command =
-                Command.mutating(words("configure", arguments)).withInput(SCRIPT.getBytes(StandardCharsets.UTF_8));
-        return answers(run(context, command), "key").getFirst();
+        return answers(run(context, installing("configure", arguments)), "key").getFirst();
     }
 
     void setPeers(ApplyContext context, List<String> lines) throws RemoteException, InterruptedException {
-        for (String endpoint : answers(run(context, Command.mutating(words("peers", lines))), "unresolved")) {
+        for (String endpoint : answers(run(context, installing("peers", lines)), "unresolved")) {
             context.warnNow(NETWORK_PROBLEM, host.label() + " cannot resolve the endpoint " + endpoint);
         }
     }
@@ -74,6 +84,11 @@ record TunnelControl(Address host, String device) {
 
     void remove(ApplyContext context) throws RemoteException, InterruptedException {
         run(context, Command.mutating(words("remove", List.of())));
+    }
+
+    /** Returns a command that also stores the script on the host. */
+    private Command installing(String verb, List<String> arguments) {
+        return Command.mutating(words(verb, arguments)).withInput(SCRIPT.getBytes(StandardCharsets.UTF_8));
     }
 
     private String[] words(String verb, List<String> arguments) {

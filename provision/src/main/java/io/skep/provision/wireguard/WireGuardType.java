@@ -37,6 +37,7 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
 
     private static final String NOT_CONFIGURED = "not configured";
     private static final String PEERS_OUTDATED = "peers outdated";
+    private static final String SCRIPT_OUTDATED = "boot script outdated";
     private static final Schema SCHEMA = Schema.of(WireGuardBlock.INTERFACE);
 
     @Override
@@ -106,18 +107,21 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
     private static String summarize(TunnelControl.Status found, TunnelSpec spec, MeshPeer self, List<MeshPeer> peers) {
         if (!found.publicKey().equals(self.publicKey())) {
             return "key differs";
-        } else if (!found.settings().equals(spec.settings(self.address())) || !found.hasCurrentScript()) {
+        } else if (!found.settings().equals(spec.settings(self.address())) || !found.hasKnownScript()) {
             return "files differ";
         } else if (!found.loaded()) {
             return "interface differs";
+        } else if (found.hasOutdatedScript()) {
+            return SCRIPT_OUTDATED;
         }
         return found.peers().equals(MeshPeers.linesFor(self.publicKey(), peers)) ? ACTIVE : PEERS_OUTDATED;
     }
 
-    /** The host was silent when a peer came or went, or that apply did not finish. */
+    /** The host was silent when a peer came or went, that apply did not finish, or an earlier release wrote the script. */
     @Override
     public boolean isOwnChange(Difference difference, Entries storedOutputs) {
-        return difference.after().equals(Values.text(PEERS_OUTDATED));
+        return difference.after().equals(Values.text(PEERS_OUTDATED))
+                || difference.after().equals(Values.text(SCRIPT_OUTDATED));
     }
 
     /** A host that is started again may have missed a change of its peers. */

@@ -43,6 +43,24 @@ load_peers() {
     done < "$1"
 }
 
+# Lists the peers whose endpoint is a name that has not resolved, and that have not connected from their side.
+unlocated_peers() {
+    for key in $(wg show "$interface" endpoints | awk '$2 == "(none)" { print $1 }'); do
+        grep -F "$key," "$directory/peers" | sed '/,$/d'
+    done
+}
+
+# DNS may be late at boot, and nobody can call a host behind NAT.
+await_endpoints() {
+    while [ -n "$(unlocated_peers)" ]; do
+        sleep 5
+        unlocated_peers | while IFS=, read -r key _ endpoint; do
+            WG_ENDPOINT_RESOLUTION_RETRIES=0 wg set "$interface" peer "$key" endpoint "$endpoint" 2> /dev/null || continue
+            echo "resolved $endpoint"
+        done
+    done
+}
+
 is_loaded() {
     exists &&
         [ "$(wg show "$interface" public-key)" = "$(public_key)" ] &&
@@ -76,8 +94,9 @@ configure) # SUBNET ADDRESS/LENGTH PORT MTU [RETIRED-KEY], with this script as t
     load_settings
     echo "=key $(public_key)"
     ;;
-peers) # PEER...
+peers) # PEER..., with this script as the input
     [ -e "$directory/peers" ] || exit 0
+    store control
     for peer; do echo "$peer"; done > "$directory/peers.new"
     if exists; then load_peers "$directory/peers.new"; fi
     commit peers
@@ -85,6 +104,8 @@ peers) # PEER...
 load)
     load_settings
     load_peers "$directory/peers"
+    # The engine waits for the unit. This goes on in the unit's control group, and ends with it.
+    await_endpoints &
     ;;
 handshakes) # A session ends after three minutes.
     wg show "$interface" latest-handshakes | awk -v now="$(date +%s)" '$2 > now - 180 { print "=connected " $1 }'

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.scenarios.invariants.TunnelsOnHosts;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +146,31 @@ class WireGuardTest extends FleetFixture {
         assertThat(converge("-parallelism=1"))
                 .containsSubsequence("tailscaled.service on b: done", "Open the swarm ports to b")
                 .containsSubsequence("tailscaled.service on b: done", "Initialize the swarm");
+    }
+
+    @Test
+    void the_boot_script_of_0_6_0_is_replaced_only_where_a_peer_has_a_name() throws IOException {
+        edit("# more", "endpoints = { for name, node in host.node : name => node.private_address }");
+        converge();
+        installScriptsOf060();
+        assertNoChanges();
+
+        edit("name => node", "name => name == \"b\" ? \"b.example.org\" : node");
+        converge();
+        installScriptsOf060();
+
+        assertThat(converge())
+                .contains("boot script outdated", "3 to change")
+                .doesNotContain("Configure wg0 on b", "outside of skep", "skep-wireguard-wg0.service");
+    }
+
+    private void installScriptsOf060() {
+        for (String host : List.of("b", "c", "d", "e")) {
+            world.write(
+                    host,
+                    "/etc/wireguard/skep-wg0/control",
+                    "5246fb9b2485cca5bbd78c33890ad32f2e1901a40dda8abea1bd4ef4ae6e29ea");
+        }
     }
 
     @Test
