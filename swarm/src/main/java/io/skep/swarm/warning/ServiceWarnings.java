@@ -39,8 +39,11 @@ public final class ServiceWarnings {
             "upstream-name-public",
             "A service is named like a top-level domain",
             "A proxy finds a service's tasks under `tasks.NAME`. While the service has no task, Docker asks public DNS for"
-                    + " that name. If `NAME` is a top-level domain, such as `app` or `shop`, requests could reach a stranger.",
-            "Rename the service. A name with a dash or an underscore is safe, and so is every service of a stack.");
+                    + " that name. If `NAME` is a top-level domain, such as `app` or `shop`, requests could reach a stranger."
+                    + " `skep/caddy` then uses `tasks.NAME.NETWORK`, unless the network is named like a top-level domain too,"
+                    + " has a dot or a capital in its name, or is not known.",
+            "Rename the service, or for `skep/caddy` its network. A name with a dash or an underscore is safe, and so is"
+                    + " every service of a stack. If your own proxy uses `tasks.NAME.NETWORK`, accept this warning.");
 
     public static final WarningType PUBLIC_PORT_CLOSED = WarningType.hazard(
             Risk.OUTAGE,
@@ -56,12 +59,12 @@ public final class ServiceWarnings {
     public static final WarningType CERTIFICATE_LIMIT = WarningType.notice(
             "certificate-rate-limit",
             "Let's Encrypt may refuse certificates",
-            "Each host of `skep/caddy` orders its own certificates, and Let's Encrypt issues five a week for one"
-                    + " domain. The plan discards the certificates of one of several proxies, or adds so many proxies"
-                    + " that they may pass the limit. A proxy without a certificate fails its clients' handshakes.",
-            "Count the certificates of the last seven days, which skep does not know. If too few are left, wait, or"
-                    + " keep a new host out of DNS until it has its certificates. For trials, set `acme.directory` to"
-                    + " the staging server.");
+            "Each host of `skep/caddy` orders its own certificates. Let's Encrypt issues five at once for one domain, and"
+                    + " then one every 34 hours. The plan discards the certificates of one of several proxies, or adds so many"
+                    + " proxies that they may pass the limit. A proxy without a certificate fails its clients' handshakes.",
+            "Count the recent certificates, which skep does not know. If too few are left, wait 34 hours for each, or"
+                    + " keep a new host out of DNS until it has its certificates. With `acme.email` and no `acme.directory`,"
+                    + " Caddy falls back on ZeroSSL. For trials, set `acme.directory` to the staging server.");
 
     public static final WarningType TASKS_NOT_RESCHEDULED = WarningType.hazard(
                     Risk.OUTAGE,

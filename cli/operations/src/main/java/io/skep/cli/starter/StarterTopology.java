@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class StarterTopology {
     static final List<String> PROXY_PORTS = List.of("80", "443");
 
-    /** Each proxy orders its own certificates, and Let's Encrypt issues five a week for a domain. */
+    /** Each proxy orders its own certificates, and Let's Encrypt issues five at once for a domain. */
     private static final int MAX_PROXIES = 3;
 
     private final AdaptedStack stack;

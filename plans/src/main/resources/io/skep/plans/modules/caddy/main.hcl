@@ -49,6 +49,7 @@ locals {
       directives  = site.directives
       lists_tasks = local.lists_tasks[domain]
       sets_client = can(regex("(?i)x-forwarded-for", site.proxy))
+      uses_tls    = can(regex("(?m)^\\s*tls(_\\w+)?\\s", site.proxy))
 
       # Caddy allows one transport, so the site's own lines follow the module's in the same block.
       proxy = (
@@ -103,6 +104,9 @@ locals {
 }
 
 config "caddyfile" {
+  # Where tasks.SERVICE is a public domain, skep adds a network that the proxy shares with the service.
+  labels = { "skep.role" = "routes" }
+
   value = templatefile("${path.module}/Caddyfile.tftpl", {
     socket      = "${local.directory}/admin.sock"
     acme        = var.acme

@@ -92,7 +92,7 @@ variable "acme" {
   })
   default     = {}
   nullable    = false
-  description = "The account's address, the ACME server's URL, and the path of the certificate that a private ACME server is trusted by."
+  description = "The account's address, the ACME server's URL, and the path of the certificate that a private ACME server is trusted by. With an address and no URL, Caddy falls back on ZeroSSL."
 
   validation {
     condition     = var.acme.email == null || can(regex("^[A-Za-z0-9._%+'-]+@[A-Za-z0-9.-]+$", var.acme.email))

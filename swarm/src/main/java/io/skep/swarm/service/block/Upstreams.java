@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
  * name, such as {@code "app"}, is only checked: it must resolve to exactly one service on the proxy's networks.
  */
 record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
+
+    /** Docker compares a network's name with its case, which a client need not keep. */
+    private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?");
 
     /** Attaches a service to one network of each upstream that it refers to, unless it is on one already. */
     void join(Address address, Value upstreams) {
@@ -77,7 +81,10 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
         return declared != null && declared.spec().get("internal").equals(Values.bool(true));
     }
 
-    /** Warns of each upstream whose name does not lead to exactly one service. What is sensitive or unknown is not checked. */
+    /**
+     * Warns of each upstream whose name does not lead to exactly one service, and keeps the names out of public DNS. What
+     * is sensitive or unknown is not checked.
+     */
     void check(Address address, Value upstreams) {
         Resource service = Objects.requireNonNull(resources.get(address));
         if (upstreams instanceof Entries(var given) && !given.values().stream().allMatch(Upstreams::mayNameService)) {
@@ -108,19 +115,13 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
     }
 
     private void checkName(Resource client, String purpose, String name) {
-        if (TopLevelDomains.contains(name)) {
-            diagnostics.add(ServiceWarnings.UPSTREAM_NAME_PUBLIC
-                    .about(
-                            client.address(),
-                            "While " + ValuePrinter.quote(name) + " has no task, requests for " + purpose
-                                    + " may go to the owner of the public domain tasks." + name + ".")
-                    .withHint("Give the service a name with a dash or an underscore, such as "
-                            + ValuePrinter.quote(name + "-server") + "."));
-        }
         Collection<Resource> all = ServiceBlock.services(resources).values();
         List<Resource> reachable = all.stream()
                 .filter(other -> answersTo(other, name, sharedNetworks(client, other)))
                 .toList();
+        if (TopLevelDomains.contains(name)) {
+            keepPrivate(client, purpose, name, reachable);
+        }
         List<Resource> withThatName = all.stream()
                 .filter(other -> nameOf(other).equalsIgnoreCase(name) || answersTo(other, name, networksOf(other)))
                 .toList();
@@ -149,6 +150,41 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                     .withHint("Write a reference, as in service.NAME or stack.NAME.services.KEY.")
                     .suggesting(name, all.stream().map(Upstreams::nameOf).toList()));
         }
+    }
+
+    /**
+     * While a service has no task, Docker asks public DNS for {@code tasks.NAME}. It also answers {@code
+     * tasks.NAME.NETWORK}, which nobody can own unless the network is named like a top-level domain too.
+     */
+    private void keepPrivate(Resource client, String purpose, String name, List<Resource> reachable) {
+        ProxyRoutes routes = ProxyRoutes.of(resources, client.address());
+        Optional<String> network = networksLeadingTo(client, name, reachable).stream()
+                .map(ObjectNames::dockerName)
+                .filter(label -> DNS_LABEL.matcher(label).matches() && !TopLevelDomains.contains(label))
+                .min(Comparator.naturalOrder());
+        if (network.isPresent() && !routes.configs().isEmpty()) {
+            routes.qualify(name, network.get());
+            return;
+        }
+        diagnostics.add(ServiceWarnings.UPSTREAM_NAME_PUBLIC
+                .about(
+                        client.address(),
+                        "While " + ValuePrinter.quote(name) + " has no task, requests for " + purpose
+                                + " may go to the owner of the public domain tasks." + name + ".")
+                .withHint("Give the service" + (routes.configs().isEmpty() ? "" : ", or its network,")
+                        + " a name with a dash or an underscore, such as " + ValuePrinter.quote(name + "-server")
+                        + "."));
+    }
+
+    /** A service that the topology does not have can only be placed if the client has a single network. */
+    private static List<Address> networksLeadingTo(Resource client, String name, List<Resource> reachable) {
+        if (reachable.size() != 1) {
+            return networksOf(client).size() == 1 ? networksOf(client) : List.of();
+        }
+        Resource upstream = reachable.getFirst();
+        return sharedNetworks(client, upstream).stream()
+                .filter(network -> answersTo(upstream, name, List.of(network)))
+                .toList();
     }
 
     private String howToShareNetwork(List<Resource> upstreams) {

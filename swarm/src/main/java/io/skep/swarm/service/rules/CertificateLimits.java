@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Tells when the proxies of {@code skep/caddy} may order more certificates for a domain than Let's Encrypt issues in a
- * week. skep does not know when the present ones were issued, so it assumes that they all count.
+ * Tells when the proxies of {@code skep/caddy} may order more certificates for a domain than Let's Encrypt issues at
+ * once. skep does not know when the present ones were issued, so it assumes that they all count.
  */
 public final class CertificateLimits implements PlanCheck {
-    private static final int PER_WEEK = 5;
+    private static final int AT_ONCE = 5;
 
     /** The module gives a proxy on several hosts this label. */
     private static final String ISSUER_LABEL = "skep.caddy.issuer";
@@ -59,7 +59,7 @@ public final class CertificateLimits implements PlanCheck {
                 .toList();
         // An earlier replacement in the same week leaves no trace, so each one is told.
         boolean replaces = before.size() > 1 && (!emptied.isEmpty() || !after.containsAll(before));
-        if (ordering.isEmpty() || (!replaces && before.size() + ordering.size() <= PER_WEEK)) {
+        if (ordering.isEmpty() || (!replaces && before.size() + ordering.size() <= AT_ONCE)) {
             return Optional.empty();
         }
         return Optional.of("Caddy will order " + Wording.count(ordering.size(), "certificate") + " for each domain, on "
@@ -108,8 +108,12 @@ public final class CertificateLimits implements PlanCheck {
 
     private static Diagnostic notice(Address proxy, String orders) {
         return ServiceWarnings.CERTIFICATE_LIMIT
-                .about(proxy, orders + " Let's Encrypt issues " + PER_WEEK + " a week for one domain.")
+                .about(
+                        proxy,
+                        orders + " Let's Encrypt issues " + AT_ONCE
+                                + " at once for one domain, and then one every 34 hours.")
                 .withHint("If that may be too many, wait, or keep a new host out of DNS until it has its certificates."
+                        + " With acme.email and no acme.directory, Caddy falls back on ZeroSSL."
                         + " For trials, set acme.directory to the staging server.");
     }
 }

@@ -99,6 +99,17 @@ class CaddyModuleTest {
     }
 
     @Test
+    void a_sites_own_lines_follow_the_delay_for_websockets_and_the_host_header_for_tls() throws IOException {
+        fleet.edit("8080", "8080, proxy = \"stream_close_delay 8h\"");
+        assertThat(appliedCaddyfile())
+                .containsSubsequence("stream_close_delay 1h", "stream_close_delay 8h")
+                .doesNotContain("header_up Host");
+
+        fleet.edit("stream_close_delay 8h", "transport http {\\ntls_server_name api\\n}");
+        assertThat(appliedCaddyfile()).containsSubsequence("header_up Host {hostport}", "tls_server_name api");
+    }
+
+    @Test
     void a_wildcard_needs_its_own_way_to_a_certificate() throws IOException {
         assertRefused("app.example.org", "*.example.org", "A wildcard site gets no certificate");
 

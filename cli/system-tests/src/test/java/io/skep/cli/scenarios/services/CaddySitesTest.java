@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@code skep/caddy} finds its host and its services, and what is said of a site that cannot work. */
 @Tag("long")
@@ -52,10 +54,7 @@ class CaddySitesTest {
         assertThat(fleet.runSuccessfully("state", "show", "module.caddy.service.proxy"))
                 .contains("blog_default", "shop_default", "node.labels.io.skep.host==m")
                 .doesNotContain("shop_back");
-        String data =
-                fleet.swarm().objects("configs").getLast().at("/Spec/Data").asString();
-        assertThat(new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
-                .contains("tasks.shop_web.:80", "tasks.blog_web.:3000");
+        assertThat(caddyfile()).contains("tasks.shop_web.:80", "tasks.blog_web.:3000");
         assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).doesNotContain("Warning");
     }
 
@@ -86,17 +85,72 @@ class CaddySitesTest {
     }
 
     @Test
-    void a_service_that_is_named_like_a_top_level_domain_is_a_hazard() throws IOException {
+    void a_service_that_is_named_like_a_top_level_domain_is_found_on_its_network() throws IOException {
         fleet.edit(SHOP, "service.app");
-        Files.writeString(directory.resolve("app.hcl"), """
-            network "web" {}
-            service "app" {
-              image    = "app:1"
-              networks = [network.web]
-            }
-            """);
+        writeApp("app", "web");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("Warning");
+        assertThat(caddyfile()).contains("tasks.app.web.:80", "tasks.blog_web.:3000");
+
+        fleet.edit("service.app", "service.app, proxy = \"lb_policy cookie\"");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("service.proxy");
+        assertThat(caddyfile()).contains("dynamic a tasks.app.web. 80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${sensitive(file(\"token\"))}", "${host.extra.address}"})
+    void a_saved_plan_adds_the_network_to_a_sensitive_or_unknown_caddyfile(String value) throws IOException {
+        Files.writeString(directory.resolve("token"), "hidden-token");
+        Files.writeString(directory.resolve("extra.hcl"), "host \"extra\" {\ndriver \"simulated\" {}\n}\n");
+        fleet.edit(SHOP, "service.app, directives = \"header X-Token " + value + "\"");
+        writeApp("app", "web");
+
+        assertThat(fleet.runSuccessfully("plan", "-out=next.plan")).doesNotContain("Warning", "hidden-token");
+        fleet.runSuccessfully("apply", "next.plan");
+
+        assertThat(caddyfile()).contains("tasks.app.web.:80");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+    }
+
+    @Test
+    void a_network_that_is_named_like_a_top_level_domain_is_a_hazard_only_with_such_a_service() throws IOException {
+        fleet.edit(SHOP, "service.app");
+        writeApp("app", "prod");
+        assertRaised(ServiceWarnings.UPSTREAM_NAME_PUBLIC, fleet.runSuccessfully("plan"));
+
+        fleet.edit("service.app", "service.api");
+        writeApp("api", "prod");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("Warning");
+        assertThat(caddyfile()).contains("tasks.api.:80");
+    }
+
+    @Test
+    void another_proxy_keeps_the_hazard_because_its_configuration_is_not_known() throws IOException {
+        writeApp("app", "web");
+        Files.writeString(directory.resolve("edge.hcl"), """
+                service "edge" {
+                  image     = "edge:1"
+                  upstreams = { site = service.app }
+                }
+                """);
 
         assertRaised(ServiceWarnings.UPSTREAM_NAME_PUBLIC, fleet.runSuccessfully("plan"));
+    }
+
+    private void writeApp(String service, String network) throws IOException {
+        Files.writeString(directory.resolve("app.hcl"), """
+                network "%2$s" {}
+                service "%1$s" {
+                  image    = "app:1"
+                  networks = [network.%2$s]
+                }
+                """.formatted(service, network));
+    }
+
+    private String caddyfile() {
+        String data =
+                fleet.swarm().objects("configs").getLast().at("/Spec/Data").asString();
+        return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
     }
 
     @Test
