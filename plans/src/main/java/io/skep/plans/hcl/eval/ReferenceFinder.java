@@ -1,17 +1,17 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.FullSplat;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.Splat;
 import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.LoopHeader;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.eval.function.Functions;
 import java.util.ArrayList;
@@ -124,28 +124,26 @@ public final class ReferenceFinder {
         switch (expression) {
             case Variable _, SplatItem _, GetAttribute _, GetIndex _ ->
                 walkTraversal(expression, boundNames, inSensitive);
-            case AttributeSplat splat -> {
+            case Splat splat -> {
                 walk(splat.source(), boundNames, inSensitive);
                 walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
-            case FullSplat splat -> {
-                walk(splat.source(), boundNames, inSensitive);
-                walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
-            }
-            case ForTuple loop -> {
-                walk(loop.collection(), boundNames, inSensitive);
-                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
-                walkAll(inner, inSensitive, loop.value(), loop.condition());
-            }
+            case ForTuple loop ->
+                walkAll(enterLoop(loop.header(), boundNames, inSensitive), inSensitive, loop.value(), loop.condition());
             case ForObject loop -> {
-                walk(loop.collection(), boundNames, inSensitive);
-                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
+                Set<String> inner = enterLoop(loop.header(), boundNames, inSensitive);
                 walkAll(inner, inSensitive, loop.key(), loop.value(), loop.condition());
             }
             case Template template -> walkParts(template.parts(), boundNames, inSensitive);
             case FunctionCall call -> walkCall(call, boundNames, inSensitive);
             default -> expression.children().forEach(child -> walk(child, boundNames, inSensitive));
         }
+    }
+
+    /** Walks a loop's collection, and returns the names that are bound in its body. */
+    private Set<String> enterLoop(LoopHeader header, Set<String> boundNames, boolean inSensitive) {
+        walk(header.collection(), boundNames, inSensitive);
+        return bind(boundNames, header.keyVariable(), header.valueVariable());
     }
 
     private void walkAll(Set<String> boundNames, boolean inSensitive, @Nullable Expression... expressions) {
@@ -200,10 +198,8 @@ public final class ReferenceFinder {
                     walkParts(directive.whenTrue(), boundNames, inSensitive);
                     walkParts(directive.whenFalse(), boundNames, inSensitive);
                 }
-                case TemplatePart.ForDirective loop -> {
-                    walk(loop.collection(), boundNames, inSensitive);
-                    walkParts(loop.body(), bind(boundNames, loop.keyVariable(), loop.valueVariable()), inSensitive);
-                }
+                case TemplatePart.ForDirective loop ->
+                    walkParts(loop.body(), enterLoop(loop.header(), boundNames, inSensitive), inSensitive);
             }
         }
     }

@@ -10,12 +10,9 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ClusterBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** The {@code image "name" { context = "./app" }} block. */
 public final class ImageBlock implements BlockType {
@@ -77,10 +74,9 @@ public final class ImageBlock implements BlockType {
             }
         }
         validateSecrets(block, spec.rawSecrets());
-        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        spec.buildHost().ifPresent(host -> dependencies.add(host.engine()));
-        return List.of(
-                new Resource(block.address(), body, dependencies, block.range().toString()));
+        List<Address> buildEngine =
+                spec.buildHost().map(Address::engine).stream().toList();
+        return List.of(block.toResource(body).dependingOn(buildEngine));
     }
 
     private static void validateSecrets(EvaluatedBlock block, Value secrets) {
@@ -113,6 +109,6 @@ public final class ImageBlock implements BlockType {
     }
 
     private static void error(EvaluatedBlock block, String key, String summary, String detail) {
-        ClusterBlock.error(block, key, summary, block.address() + ": " + detail);
+        block.error(key, summary, block.address() + ": " + detail);
     }
 }
