@@ -38,7 +38,7 @@ class SwarmTypesTest {
                         .distinct() // Secrets and configs share their step types.
                         .map(Map.Entry::getKey)
                         .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(84);
+        assertThat(names).doesNotHaveDuplicates().hasSize(86);
     }
 
     @Test

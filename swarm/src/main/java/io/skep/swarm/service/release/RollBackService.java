@@ -46,7 +46,7 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Managers.execute(context, this::restore);
+        Managers.execute(context, manager -> restore(context, manager));
         if (ServiceSpec.of(spec).schedule().isEmpty()) {
             new ConvergeService(address, spec).await(context);
         }
@@ -54,12 +54,13 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
     }
 
     @RequiresEffect(Effect.StopsTasks.class)
-    private boolean restore(EngineApi manager) throws RemoteException, InterruptedException {
+    private boolean restore(ApplyContext context, EngineApi manager) throws RemoteException, InterruptedException {
         SwarmService kept = new KeptRelease(manager.getObject(ContentKind.CONFIG.objectPath(keptId)))
                 .services().stream()
                         .filter(service -> service.name().equals(dockerName()))
                         .findFirst()
                         .orElseThrow();
+        context.recordImage(address, kept.image());
         SwarmService running = SwarmService.require(manager, dockerName());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, running);
         return manager.updateSpec(
