@@ -92,7 +92,8 @@ public record RunChange(
 
     /** Returns whether the change gives a service its first image, or another one. */
     public boolean releasesImage() {
-        return deployedImage().isPresent() && (action == Action.CREATE || attributes.contains("image"));
+        return deployedImage().isPresent()
+                && (action == Action.CREATE || action == Action.STEP || attributes.contains("image"));
     }
 
     /** Returns the changes of a command that replaces one state with another, such as {@code state mv}. */

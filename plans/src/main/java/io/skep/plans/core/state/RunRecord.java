@@ -3,6 +3,7 @@ package io.skep.plans.core.state;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,15 +78,18 @@ public record RunRecord(
                 serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
     }
 
-    /** Returns a copy in which the change that creates or updates a service has this image. */
+    /** Returns a copy in which the change that creates or updates a service, or a command's last step for it, has this image. */
     public RunRecord withImage(Address service, String image) {
-        Set<RunChange.Action> deploying =
-                Set.of(RunChange.Action.CREATE, RunChange.Action.UPDATE, RunChange.Action.REPLACE);
-        List<RunChange> known = changes.stream()
-                .map(change -> change.address().equals(service) && deploying.contains(change.action())
-                        ? change.withImage(image)
-                        : change)
-                .toList();
+        Set<RunChange.Action> deploying = Set.of(
+                RunChange.Action.CREATE, RunChange.Action.UPDATE, RunChange.Action.REPLACE, RunChange.Action.STEP);
+        List<RunChange> known = new ArrayList<>(changes);
+        for (int index = known.size() - 1; index >= 0; index--) {
+            RunChange change = known.get(index);
+            if (change.address().equals(service) && deploying.contains(change.action())) {
+                known.set(index, change.withImage(image));
+                break;
+            }
+        }
         return new RunRecord(serial, origin, pid, locked, started, ended, outcome, known, omittedChanges, findings);
     }
 

@@ -60,7 +60,9 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
                         .filter(service -> service.name().equals(dockerName()))
                         .findFirst()
                         .orElseThrow();
-        context.recordImage(address, kept.image());
+        if (changesImage) {
+            context.recordImage(address, kept.image());
+        }
         SwarmService running = SwarmService.require(manager, dockerName());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, running);
         return manager.updateSpec(

@@ -85,6 +85,7 @@ class RollbackTest extends FleetFixture {
         assertThat(images("web", "worker", "migrate")).containsExactly("web:1", "worker:1", "migrate:2");
         assertThat(service("worker").template().contentIds()).containsExactly(secret);
         assertThat(service("migrate").jobIteration()).isEqualTo(migrations);
+        assertThat(unwrappedOutput(0, "history")).contains("3 service.shop_worker done worker:1");
     }
 
     @Test
