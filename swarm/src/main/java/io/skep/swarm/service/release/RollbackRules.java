@@ -14,6 +14,7 @@ import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +71,7 @@ public final class RollbackRules implements OrderRule {
     private static boolean isRedefined(PlanContext context, ReleaseState release) {
         List<String> neverReached = release.latest().awaited();
         Set<Address> services = servicesOf(context, release);
-        boolean isRemoved = services.stream().noneMatch(context.desiredAddresses(Kinds.SERVICE)::contains);
+        boolean isRemoved = Collections.disjoint(services, context.desiredAddresses(Kinds.SERVICE));
         return isRemoved
                 || services.stream().anyMatch(service -> switch (context.change(service)) {
                     case Change.Create _ ->
