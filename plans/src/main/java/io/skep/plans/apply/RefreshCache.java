@@ -24,9 +24,12 @@ public final class RefreshCache {
         return Optional.ofNullable(hintsByType.get(type)).map(type::cast);
     }
 
-    /** Returns the latest hint of a class, and first stores a new one if there is none. */
+    /** Returns the latest hint of a class, and first stores a new one if there is none. The supplier may use this cache. */
     public <T extends Record> T computeIfAbsent(Class<T> type, Supplier<T> hint) {
-        return type.cast(hintsByType.computeIfAbsent(type, _ -> hint.get()));
+        return get(type).orElseGet(() -> {
+            T computed = hint.get();
+            return type.cast(hintsByType.merge(type, computed, (earlier, _) -> earlier));
+        });
     }
 
     /** Removes a hint that proved wrong, unless a newer one has already replaced it. */

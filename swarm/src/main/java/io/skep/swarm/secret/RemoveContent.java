@@ -18,6 +18,7 @@ import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.OneOff;
+import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
@@ -90,25 +91,57 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
             EngineApi manager, ApplyContext context, Address address, Optional<String> keepId, Set<String> reported)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
-        Set<String> keptIds = idsForRollbacks(manager, context);
-        keepId.ifPresent(keptIds::add);
+        Set<String> forRollbacks = idsForRollbacks(manager, context);
         for (SwarmContent version : SwarmContent.list(manager, kind)) {
-            if (version.belongsTo(context, address) && !keptIds.contains(version.id())) {
-                try {
-                    manager.delete(kind.objectPath(version.id()));
-                } catch (EngineError error) {
-                    if (!error.engineMessage().contains("in use")) {
-                        throw error;
-                    } else if (reported.add(version.id())) {
-                        context.note(
-                                "waiting, because " + error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
-                    }
-                    OneOff.removeAbandoned(manager, context);
-                    throw new RemoteException(ErrorText.of(error), /* retryable= */ true, error);
+            if (!version.belongsTo(context, address) || keepId.equals(Optional.of(version.id()))) {
+                continue;
+            }
+            Optional<String> obstacle = forRollbacks.contains(version.id())
+                    ? findOutsideUser(manager, context, version)
+                    : delete(manager, context, kind, version);
+            if (obstacle.isPresent()) {
+                if (reported.add(version.id())) {
+                    context.note("waiting, because " + obstacle.get());
                 }
+                throw new RemoteException(obstacle.get(), /* retryable= */ true);
             }
         }
         return Entries.NONE;
+    }
+
+    /** Deletes a version. If a service still uses it, returns what the swarm says. */
+    @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
+    private static Optional<String> delete(
+            EngineApi manager, ApplyContext context, ContentKind kind, SwarmContent version)
+            throws RemoteException, InterruptedException {
+        try {
+            manager.delete(kind.objectPath(version.id()));
+            return Optional.empty();
+        } catch (EngineError error) {
+            if (!error.engineMessage().contains("in use")) {
+                throw error;
+            }
+            OneOff.removeAbandoned(manager, context);
+            return Optional.of(error.engineMessage().replaceFirst("^rpc error: .*desc = ", ""));
+        }
+    }
+
+    /** Names a service outside the topology that still runs with a kept version, and so has missed its rotation. */
+    @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
+    private static Optional<String> findOutsideUser(EngineApi manager, ApplyContext context, SwarmContent version)
+            throws RemoteException, InterruptedException {
+        List<SwarmService> users = SwarmService.listWithOneOffs(manager).stream()
+                .filter(service -> service.template().contentIds().contains(version.id()))
+                .toList();
+        if (users.stream().anyMatch(OneOff::is)) {
+            OneOff.removeAbandoned(manager, context);
+        }
+        return users.stream()
+                .filter(service -> !OneOff.is(service)
+                        && OwnerLabels.unmanagedReason(service.labels(), context.ownership())
+                                .isPresent())
+                .map(service -> version.name() + " is in use by the service " + service.name())
+                .findFirst();
     }
 
     /** Returns the secrets and configs of the kept releases. A service that has been removed is never rolled back. */

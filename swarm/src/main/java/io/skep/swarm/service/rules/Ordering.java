@@ -1,5 +1,6 @@
 package io.skep.swarm.service.rules;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.StepGraph;
@@ -111,9 +112,11 @@ public final class Ordering {
         // The step that completes a new object removes something only to make room for it, or to undo its own work.
         boolean completesObject = context.change(object).builds()
                 && graph.steps(object).getLast().id().equals(step.id());
+        // A release removes only what was kept for the rollback of an earlier one.
+        boolean isRelease = object.is(Kinds.SERVICE) && context.change(object) instanceof Change.Update;
         return step.isLoss()
                 || step.removesService()
-                || (step.has(Effect.RemovesObject.class) && !completesObject)
+                || (step.has(Effect.RemovesObject.class) && !completesObject && !isRelease)
                 || (step.has(Effect.InterruptsUsers.class) && object.isDeposed());
     }
 

@@ -145,7 +145,7 @@ class CommonMistakesTest {
     @CsvSource(delimiter = '|', textBlock = """
             up -d                             | run `skep apply`
             down                              | run `skep destroy`
-            rollback                          | restore the previous image
+            undo                              | skep rollback NAME
             stack deploy -c compose.yaml shop | stack "app" { compose
             service scale web=3               | replicas = 3
             node ls                           | skep status

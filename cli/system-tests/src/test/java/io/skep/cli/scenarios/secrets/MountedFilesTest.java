@@ -3,6 +3,7 @@ package io.skep.cli.scenarios.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ class MountedFilesTest extends FleetFixture {
 
     private List<String> deployedFiles() {
         return swarm().objects("configs").stream()
+                .filter(config -> !config.at("/Spec/Labels").has(KeptRelease.LABEL))
                 .map(config -> new String(
                         Base64.getDecoder().decode(config.at("/Spec/Data").asString()), StandardCharsets.UTF_8))
                 .toList();

@@ -149,8 +149,12 @@ class CaddyModuleTest {
 
     private String appliedCaddyfile() {
         fleet.runSuccessfully("apply", "-auto-approve");
-        String data =
-                fleet.swarm().objects("configs").getLast().at("/Spec/Data").asString();
+        String data = fleet.swarm().objects("configs").stream()
+                .filter(config -> config.at("/Spec/Name").asString().startsWith("caddy-caddyfile"))
+                .toList()
+                .getLast()
+                .at("/Spec/Data")
+                .asString();
         return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
     }
 

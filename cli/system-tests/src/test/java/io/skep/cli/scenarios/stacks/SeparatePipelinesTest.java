@@ -269,7 +269,7 @@ class SeparatePipelinesTest {
     private static List<String> othersThanShop(Fleet fleet) {
         return Stream.of("services", "secrets", "configs")
                 .flatMap(kind -> fleet.swarm().objects(kind).stream())
-                .filter(object -> !object.at("/Spec/Name").asString().startsWith("shop_"))
+                .filter(object -> !object.at("/Spec/Name").asString().matches("shop_.*|skep-release-shop-.*"))
                 .map(JsonNode::toString)
                 .toList();
     }
