@@ -127,19 +127,12 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
     }
 
     /** Names a service outside the topology that still runs with a kept version, and so has missed its rotation. */
-    @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
     private static Optional<String> findOutsideUser(EngineApi manager, ApplyContext context, SwarmContent version)
             throws RemoteException, InterruptedException {
-        List<SwarmService> users = SwarmService.listWithOneOffs(manager).stream()
+        return SwarmService.list(manager).stream()
                 .filter(service -> service.template().contentIds().contains(version.id()))
-                .toList();
-        if (users.stream().anyMatch(OneOff::is)) {
-            OneOff.removeAbandoned(manager, context);
-        }
-        return users.stream()
-                .filter(service -> !OneOff.is(service)
-                        && OwnerLabels.unmanagedReason(service.labels(), context.ownership())
-                                .isPresent())
+                .filter(service -> OwnerLabels.unmanagedReason(service.labels(), context.ownership())
+                        .isPresent())
                 .map(service -> version.name() + " is in use by the service " + service.name())
                 .findFirst();
     }

@@ -161,7 +161,7 @@ class RunAndRestartServiceTest extends FleetFixture {
     void a_leftover_does_not_block_a_removal(String kind) throws IOException {
         leaveBehind("app");
         if (kind.equals("secret")) {
-            write("key", "second-key");
+            edit(SHARED, "network \"back\" {}\n");
         } else {
             edit(SHARED, SHARED.lines().findFirst().orElseThrow());
         }
