@@ -247,6 +247,7 @@ final class ResourceAssembly {
             evaluation.unresolved().add(instance.address());
         }
         if (produced.isEmpty()
+                && !isHeld
                 && !diagnostics.hasErrors()
                 && !instance.lifecycle().equals(Lifecycle.NONE)) {
             diagnostics.error(
