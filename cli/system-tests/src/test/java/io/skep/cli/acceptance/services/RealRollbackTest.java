@@ -97,7 +97,7 @@ class RealRollbackTest {
                 deploy: { mode: replicated-job, restart_policy: { condition: none } }
               client:
                 image: 10.213.143.5:5000/app:1
-                entrypoint: [sh, -c, "trap exit TERM; while :; do wget -qO- -T 5 http://web/ || echo lost; sleep 0.1; done"]
+                entrypoint: [sh, -c, "trap exit TERM; while :; do timeout 5 wget -qO- http://web/ || echo lost; sleep 0.1; done"]
                 deploy: { endpoint_mode: dnsrr }
             secrets:
               token: { file: token.txt }
