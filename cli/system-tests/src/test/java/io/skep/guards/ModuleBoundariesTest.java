@@ -174,7 +174,7 @@ class ModuleBoundariesTest {
                                         && call.getName().equals("refuse")))
                         .map(type -> type.getSimpleName()))
                 .as("only commands, which no topology reaches, may leave out Inspection.refuse")
-                .containsExactlyInAnyOrder("SshCommand", "SshArguments");
+                .containsExactlyInAnyOrder("SshCommand", "SshPrograms");
     }
 
     private static void forbid(String from, String to) {
