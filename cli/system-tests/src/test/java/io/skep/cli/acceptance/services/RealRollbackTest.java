@@ -197,7 +197,7 @@ class RealRollbackTest {
     private static List<String> inWorker() throws InterruptedException {
         return skep.succeed("exec", "-service=shop_worker", "--", "sh", "-c", "echo $RELEASE $(cat /run/secrets/token)")
                 .lines()
-                .filter(line -> !line.startsWith("Running in "))
+                .filter(line -> line.contains(" token-"))
                 .toList();
     }
 
