@@ -96,7 +96,10 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
             if (!version.belongsTo(context, address) || keepId.equals(Optional.of(version.id()))) {
                 continue;
             }
-            Optional<String> obstacle = forRollbacks.contains(version.id())
+            // Once the state has forgotten a version, only its labels let a later release remove it.
+            boolean isLabeled = OwnerLabels.unmanagedReason(version.labels(), context.ownership())
+                    .isEmpty();
+            Optional<String> obstacle = isLabeled && forRollbacks.contains(version.id())
                     ? findOutsideUser(manager, context, version)
                     : delete(manager, context, kind, version);
             if (obstacle.isPresent()) {

@@ -83,6 +83,8 @@ class AdaptedMountsTest extends CommandFixture {
     void an_edit_of_settings_is_deployed_and_only_then_printed(String file, String target) throws IOException {
         write("mounted/" + file, "unchanged\n".repeat(9) + "apricot\n");
         init("web: { image: web:1, volumes: ['./mounted:" + target + "'] }");
+        assertThat(run("plan", "-full")).doesNotContain("apricot");
+        editTopology("compose = .*", "$0\npublic_files = [\"mounted\"]");
         assertThat(run("plan", "-full")).contains("apricot");
         assertThat(run("apply", "-auto-approve"))
                 .contains("(10 lines, 98 B)", target + "/" + file)
@@ -168,6 +170,7 @@ class AdaptedMountsTest extends CommandFixture {
         write("conf/main.yml", "hidden");
         write("main.yml", "apricot");
         init("web: { image: web:1, volumes: ['./conf:/conf:ro', ./main.yml:/conf/main.yml] }");
+        editTopology("compose = .*", "$0\npublic_files = [\"main.yml\"]");
 
         assertThat(run("plan")).contains("secret.shop_server-p12", "apricot").doesNotContain("tiger-lily", "hidden");
     }

@@ -52,7 +52,9 @@ class AdaptedStackEditsTest extends CommandFixture {
 
         write("next.conf", "title = second\n");
         write("compose.yaml", SHOP.replace("./shop.conf", "./next.conf"));
-        assertThat(run(2, "plan", "-detailed-exitcode", "-full")).contains("title = second");
+        assertThat(run(2, "plan", "-detailed-exitcode", "-full"))
+                .contains("config.shop_next-conf will be created")
+                .doesNotContain("title = second");
 
         write("compose.yaml", SHOP.replace("\"8080:3000\"", "\"8080:3000\", \"2222:22\""));
         assertThat(run(2, "plan", "-detailed-exitcode")).contains("2222").doesNotContain("8080");
