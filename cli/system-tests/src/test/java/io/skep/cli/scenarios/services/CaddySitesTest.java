@@ -148,8 +148,12 @@ class CaddySitesTest {
     }
 
     private String caddyfile() {
-        String data =
-                fleet.swarm().objects("configs").getLast().at("/Spec/Data").asString();
+        String data = fleet.swarm().objects("configs").stream()
+                .filter(config -> config.at("/Spec/Name").asString().startsWith("caddy-caddyfile"))
+                .toList()
+                .getLast()
+                .at("/Spec/Data")
+                .asString();
         return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
     }
 
