@@ -146,7 +146,9 @@ class RotationTest {
         assertThat(tasks("server", "{{.CurrentState}}"))
                 .hasSize(8)
                 .noneMatch(state -> state.startsWith("Failed") || state.startsWith("Rejected"));
-        assertThat(execOnManager("docker", "secret", "ls", "-q")).hasSize(1);
+        assertThat(execOnManager("docker", "secret", "ls", "-q"))
+                .as("the current secret, and the one that a rollback needs")
+                .hasSize(2);
         assertThat(readSecretsAfterOldTasksStop()).containsOnly("canary-3").hasSize(2);
         assertPlanIsEmpty();
     }

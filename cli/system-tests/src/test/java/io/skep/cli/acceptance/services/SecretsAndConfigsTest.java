@@ -120,14 +120,14 @@ class SecretsAndConfigsTest {
 
     @Test
     @Order(2)
-    void replaces_a_secret_without_failing_a_task_and_removes_the_old_one() throws Exception {
+    void replaces_a_secret_without_failing_a_task_and_keeps_the_old_one_for_a_rollback() throws Exception {
         Result plan = skepWithPassword("canary-two").run("plan");
         assertThat(plan.text()).contains("secret.db must be replaced", "service.web will be updated in place");
 
         skepWithPassword("canary-two").succeed("apply", "-auto-approve");
 
         assertThat(execAfterOldTasksStop("cat /run/secrets/db")).hasSize(3).containsOnly("canary-two");
-        assertThat(example.lab().exec("one", "docker", "secret", "ls", "-q")).hasSize(1);
+        assertThat(example.lab().exec("one", "docker", "secret", "ls", "-q")).hasSize(2);
         assertThat(example.lab().exec("one", "docker", "service", "ps", "--format", "{{.CurrentState}}", "web"))
                 .noneMatch(state -> state.startsWith("Failed") || state.startsWith("Rejected"));
         assertThat(skepWithPassword("canary-two")
@@ -140,7 +140,7 @@ class SecretsAndConfigsTest {
 
     @Test
     @Order(3)
-    void removes_a_config_after_the_service_stops_using_it() throws Exception {
+    void removes_a_secret_or_config_with_the_release_after_the_last_that_used_it() throws Exception {
         example.edit("config \"page\" { value = \"hello\" }\n", "");
         example.edit("""
                   config {
@@ -151,7 +151,15 @@ class SecretsAndConfigsTest {
 
         skepWithPassword("canary-two").succeed("apply", "-auto-approve");
 
-        assertThat(example.lab().exec("one", "docker", "config", "ls", "-q")).isEmpty();
+        assertThat(example.lab().exec("one", "docker", "secret", "ls", "-q")).hasSize(1);
+
+        example.edit("100000", "200000");
+        skepWithPassword("canary-two").succeed("apply", "-auto-approve");
+
+        assertThat(example.lab().exec("one", "docker", "config", "ls", "--format", "{{.Name}}"))
+                .singleElement()
+                .asString()
+                .startsWith("skep-release-web-");
         assertThat(skepWithPassword("canary-two")
                         .run("plan", "-detailed-exitcode")
                         .exitCode())
