@@ -132,6 +132,8 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
     /** Names a service outside the topology that still runs with a kept version, and so has missed its rotation. */
     private static Optional<String> findOutsideUser(EngineApi manager, ApplyContext context, SwarmContent version)
             throws RemoteException, InterruptedException {
+        // What a killed `skep run` has left would go on running with the old content.
+        OneOff.removeAbandoned(manager, context);
         return SwarmService.list(manager).stream()
                 .filter(service -> service.template().contentIds().contains(version.id()))
                 .filter(service -> OwnerLabels.unmanagedReason(service.labels(), context.ownership())
