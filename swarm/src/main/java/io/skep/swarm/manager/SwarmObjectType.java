@@ -37,7 +37,7 @@ public abstract class SwarmObjectType<T extends SwarmObject> implements Resource
         this.idOutput = idOutput;
     }
 
-    /** Returns all objects of this kind, whoever created them. */
+    /** Returns all objects of this kind, managed or not. */
     protected abstract List<T> list(EngineReader manager) throws RemoteException, InterruptedException;
 
     /** Returns the resource's object, or a foreign one that has its name. */

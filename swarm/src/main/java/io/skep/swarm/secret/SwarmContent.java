@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 /** A secret or config, as a manager reports it. */
 public record SwarmContent(JsonNode json) implements SwarmObject {
 
-    /** Lists all secrets or all configs, whoever created them. A {@link KeptRelease} is no config to users. */
+    /** Lists all secrets or all configs, managed or not. Leaves out the config of a {@link KeptRelease}. */
     public static List<SwarmContent> list(EngineReader manager, ContentKind kind)
             throws RemoteException, InterruptedException {
         return manager.list(kind.listPath()).stream()

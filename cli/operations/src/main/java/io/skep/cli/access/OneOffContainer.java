@@ -94,7 +94,7 @@ public final class OneOffContainer {
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no services."));
     }
 
-    /** Searches anew for each request, because a command may outlast a manager. */
+    /** Finds a manager again for each request, because a command may outlast a manager. */
     private static EngineApi manager(HostAccess access) throws RemoteException, InterruptedException {
         Address manager = findManager(access).host();
         return HostEngines.api(access.connect(manager), manager);

@@ -15,7 +15,7 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     /** The name of the output that holds the ID. */
     public static final String ID = "service_id";
 
-    /** Returns all services of the swarm, whoever created them, except the temporary ones of {@link OneOff} commands. */
+    /** Returns all services of the swarm, managed or not, except the temporary ones of {@link OneOff} commands. */
     public static List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
         return listWithOneOffs(manager).stream()
                 .filter(service -> !OneOff.is(service))
