@@ -46,6 +46,7 @@ final class AotTrainingRun {
               driver "simulated" {}
               engine {}
               swarm { role = "manager" }
+              firewall {}
             }
 
             host "worker" {
@@ -68,6 +69,12 @@ final class AotTrainingRun {
           env      = { RELEASE = var.release }
           networks = [network.front]
           port { target = 80 }
+              update { order = "start-first" }
+              mount {
+                type   = "bind"
+                source = "/var/log"
+                target = "/log"
+              }
         }
         variable "release" { default = "1" }
         """;
@@ -77,6 +84,12 @@ final class AotTrainingRun {
 
     private static final Pattern SSH_CLASS = Pattern.compile(
             "(io/skep/provision/ssh|net/schmizz/(concurrent|sshj/(common|transport|connection/channel/direct|signature|userauth)))/.*\\.class");
+
+    /**
+     * The readers of rare key formats, which refer to BouncyCastle. Its jars are signed, so the JVM would verify a signature at
+     * every start in order to link one of these classes.
+     */
+    private static final Pattern RARE_KEY_READER = Pattern.compile("/keyprovider/.*(PEM|PuTTY|PKCS8)");
 
     private AotTrainingRun() {}
 
@@ -180,6 +193,7 @@ final class AotTrainingRun {
                 for (String name : classes.stream()
                         .map(JarEntry::getName)
                         .filter(SSH_CLASS.asMatchPredicate())
+                        .filter(RARE_KEY_READER.asPredicate().negate())
                         .toList()) {
                     Class.forName(
                             name.replace(".class", "").replace('/', '.'), false, AotTrainingRun.class.getClassLoader());
@@ -209,6 +223,7 @@ final class AotTrainingRun {
                 List.of("-chdir=" + workDirectory, "apply", "-auto-approve"),
                 List.of("-chdir=" + workDirectory, "plan", "-json"),
                 List.of("-chdir=" + workDirectory, "apply", "-auto-approve", "-var=release=2"),
+                List.of("-chdir=" + workDirectory, "rollback", "-auto-approve", "web"),
                 List.of("-chdir=" + workDirectory, "status"),
                 List.of("-chdir=" + workDirectory, "show"),
                 List.of("-chdir=" + workDirectory, "destroy", "-auto-approve"),

@@ -44,6 +44,16 @@ class LinuxArchiveTest extends PackageContract {
     }
 
     @Test
+    void a_start_from_the_cache_opens_no_signed_jar() throws IOException, InterruptedException {
+        Shell shell = shellIn("unsigned");
+        shell.succeed("skep init -example simulated");
+
+        assertThat(shell.succeed("SKEP_JAVA_OPTS=-Xlog:class+load:file=classes skep plan >/dev/null; cat classes"))
+                .contains("io.skep.cli.Main source: shared objects file")
+                .doesNotContain("org.bouncycastle.");
+    }
+
+    @Test
     void a_stale_damaged_or_missing_cache_changes_no_output() throws IOException, InterruptedException {
         Shell shell = shellIn("stale");
         shell.succeed("skep init -example simulated; cp -a \"$INSTALLATION\" copy");
