@@ -1,6 +1,7 @@
 package io.skep.plans.testing;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
@@ -186,8 +187,8 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
-    public boolean isEdited(Address address) {
-        return change(address).builds();
+    public List<Difference> edits(Address address) {
+        return differences(address);
     }
 
     @Override

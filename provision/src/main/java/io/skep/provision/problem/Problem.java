@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * checks report it.
  *
  * @param severity an error if a host or the swarm is broken, and a warning for everything else, including services
- * @param check the kind of problem, as {@code docs/guides/monitoring.md} lists them
+ * @param check the kind of problem, as {@code docs/reference/checks.md} lists them
  * @param message what is wrong, without a final period. It does not name the subject if that is a host.
  * @param detail the cause or the figures; may be empty
  * @param nextSteps what to do, in order; never empty

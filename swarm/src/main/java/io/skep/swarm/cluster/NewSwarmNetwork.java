@@ -108,7 +108,7 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
             context.warnNow(NETWORK_PROBLEM, reason + ", and no other pool is free. Set a subnet on each network");
             return spec;
         }
-        context.note(reason + ", so the swarm gets " + pool.get());
+        context.progress(reason + ", so the swarm gets " + pool.get());
         return spec.with("default_addr_pool", Values.texts(List.of(pool.get().toString())))
                 .with("subnet_size", Values.number(subnetSize));
     }

@@ -131,7 +131,21 @@ final class ServiceForecast {
                 destroyedHosts,
                 isUnplaceable(effects),
                 rollouts(),
-                swarm.longGracePeriod(before, effects, interrupted()));
+                swarm.longGracePeriod(before, effects, interrupted()),
+                serving(effects));
+    }
+
+    private Serving serving(List<TaskStop> effects) {
+        FateForecast forecast = new FateForecast(
+                swarm,
+                before,
+                update.after().isPresent() ? after : before,
+                hosts,
+                taskNodes.map(_ -> hosts.stream().filter(this::hasTask).toList()),
+                receivers(placementAfter),
+                evicting(),
+                isUnplaceable(effects));
+        return forecast.serving(effects);
     }
 
     private int rollouts() {

@@ -36,7 +36,8 @@ public record ServiceImpact(
         List<Address> destroyedHosts,
         boolean unplaceable,
         int rollouts,
-        Optional<LongGracePeriod> gracePeriod) {
+        Optional<LongGracePeriod> gracePeriod,
+        Serving serving) {
 
     /**
      * A {@code stop_grace_period} above the default that matters to the plan.
@@ -77,6 +78,7 @@ public record ServiceImpact(
                         Values.texts(
                                 destroyedHosts.stream().map(Address::toString).toList()))
                 .with("unplaceable", Values.bool(unplaceable))
+                .with("serving", serving.toStored())
                 .with("rollouts", rollouts > 1 ? Values.number(rollouts) : Value.NOTHING)
                 .with(
                         "grace_seconds",
@@ -103,22 +105,25 @@ public record ServiceImpact(
             boolean unplaceable,
             @Default("1") int rollouts,
             Optional<Long> graceSeconds,
-            boolean graceCutShort) {
+            boolean graceCutShort,
+            Serving.Stored serving) {
 
         ServiceImpact toImpact() {
+            List<TaskStop> causes = Stream.of(TaskStop.values())
+                    .filter(effect -> effects.contains(effect.key()))
+                    .toList();
             return new ServiceImpact(
                     Address.parse(address),
                     managed,
-                    Stream.of(TaskStop.values())
-                            .filter(effect -> effects.contains(effect.key()))
-                            .toList(),
+                    causes,
                     attributes,
                     volumes,
                     leftBehind,
                     destroyedHosts.stream().map(Address::parse).toList(),
                     unplaceable,
                     rollouts,
-                    graceSeconds.map(seconds -> new LongGracePeriod(Duration.ofSeconds(seconds), graceCutShort)));
+                    graceSeconds.map(seconds -> new LongGracePeriod(Duration.ofSeconds(seconds), graceCutShort)),
+                    serving.toServing(causes));
         }
     }
 

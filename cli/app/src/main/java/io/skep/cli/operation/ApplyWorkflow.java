@@ -16,7 +16,6 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.message.HostMessages;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.summary.OmissionsView;
-import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.cli.warning.CommandWarnings;
 import io.skep.cli.warning.LateWarnings;
 import io.skep.cli.warning.RemainingWork;
@@ -26,6 +25,7 @@ import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.deferral.Omissions;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
@@ -42,6 +42,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.doctor.HostPreflight;
@@ -56,6 +57,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -112,7 +114,7 @@ public final class ApplyWorkflow {
             return ExitCode.CHANGES;
         }
         if (PlanView.hasNoChanges(plan, priorOutputs)) {
-            session.reporter().outputs(plan.outputs());
+            session.reporter().outputs(plan.outputs(), new TreeMap<>());
             return reportOmissions(plan);
         }
         String operation = destroy ? "destroy" : "apply";
@@ -185,12 +187,19 @@ public final class ApplyWorkflow {
         session.reporter()
                 .diagnostics(EarlierCopies.find(session, plan, resolver, result.state()), TopologySources.of(plan));
         if (result.isComplete()) {
-            reportFindings(result);
-            session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
-            session.reporter().outputs(result.state().outputs());
-            new SshConfig(session.skep())
-                    .nextStepHint(result.state(), plan.omissions().silentHosts())
-                    .ifPresent(session.reporter()::hint);
+            reportFindings(plan, result);
+            session.reporter().applyCompleted(plan, operation, elapsed);
+            SortedMap<String, Value> outputs = result.state().outputs();
+            session.reporter()
+                    .outputs(
+                            outputs,
+                            PlanView.changedOutputs(
+                                    plan.lineage(), session.planner().priorOutputs(), outputs));
+            if (createsHost(plan)) {
+                new SshConfig(session.skep())
+                        .nextStepHint(result.state(), plan.omissions().silentHosts())
+                        .ifPresent(session.reporter()::hint);
+            }
             reportRemainingWork(plan, result);
             return reportOmissions(plan);
         }
@@ -199,6 +208,12 @@ public final class ApplyWorkflow {
                 new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
         resume.addAll(session.options().toResume(plan, result));
         return reportIncomplete(plan, result, elapsed, new NextStep.RunSkep(resume));
+    }
+
+    private static boolean createsHost(Plan plan) {
+        return plan.changes().stream()
+                .anyMatch(change ->
+                        change instanceof Change.Create && change.address().is(Kinds.HOST));
     }
 
     /**
@@ -233,11 +248,11 @@ public final class ApplyWorkflow {
             updateClientFiles(session, result.state());
         }
         if (result.isComplete()) {
-            reportFindings(result);
+            reportFindings(plan, result);
             return Optional.empty();
         } else if (ExitCode.of(result) == ExitCode.REFUSED) {
             // The step has undone its work, and would only be refused again.
-            reportFindings(result);
+            reportFindings(plan, result);
             result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
             return Optional.of(ExitCode.REFUSED);
         }
@@ -248,7 +263,7 @@ public final class ApplyWorkflow {
     private ExitCode reportIncomplete(Plan plan, ApplyResult result, String elapsed, NextStep resume) {
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
-        reportFindings(result);
+        reportFindings(plan, result);
         reportOmissions(plan);
         List<HalfRelease> releases = plan.isCommand() ? List.of() : HalfRelease.leftBy(plan, result);
         releases.stream()
@@ -286,11 +301,12 @@ public final class ApplyWorkflow {
     }
 
     /** Reports what the apply found when it read the resources that it had touched, after its last step. */
-    private void reportFindings(ApplyResult result) {
+    private void reportFindings(Plan plan, ApplyResult result) {
         if (!result.findings().isEmpty()) {
             session.reporter()
                     .readBack(
-                            result.findings(),
+                            plan,
+                            result,
                             OutageAdvice.of(
                                     result.findings(),
                                     result.isComplete(),
@@ -377,9 +393,7 @@ public final class ApplyWorkflow {
                 .filter(ApplyResult.Failure::isOfConditions)
                 .map(failure -> "\n" + failure.address() + ": " + failure.error())
                 .collect(Collectors.joining());
-        return failedConditions + "\n" + status + " after " + elapsed + ". Steps: "
-                + result.completed().size() + " completed, " + result.failed().size() + " failed, "
-                + result.skipped().size() + " not started.\nCompleted steps are in the state.";
+        return failedConditions + "\n" + status + " after " + elapsed + ". The steps that completed are in the state.";
     }
 
     /**

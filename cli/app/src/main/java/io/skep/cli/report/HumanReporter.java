@@ -3,6 +3,7 @@ package io.skep.cli.report;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.impact.ShippedResources;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.Terminal;
@@ -23,6 +24,7 @@ import io.skep.cli.view.progress.Ticker;
 import io.skep.cli.warning.RemainingWork;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
@@ -125,7 +127,7 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void conclude(Plan plan) {
-        String conclusion = PlanConclusion.render(plan, detail, diagnosticsView, width);
+        String conclusion = PlanConclusion.render(plan, components.get().types(), detail, diagnosticsView, width);
         if (!plan.isCommand()) {
             printPartOfPlan(conclusion);
         } else if (!conclusion.isEmpty()) {
@@ -157,7 +159,8 @@ public final class HumanReporter implements Reporter {
     public void applyStarted(Plan plan) {}
 
     @Override
-    public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
+    public void applyCompleted(Plan plan, String operation, String elapsed) {
+        PlanSummary summary = PlanSummary.shown(plan, components.get().types(), detail);
         String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
         String completion = summary.completion(label);
         display.print(style.bold(summary.deferred() == 0 ? style.green(completion) : completion) + " Resources: "
@@ -165,11 +168,17 @@ public final class HumanReporter implements Reporter {
     }
 
     @Override
-    public void readBack(List<RunFinding> findings, List<String> remedies) {
-        display.print("\n" + FindingsView.render(findings, style::red, detail == PlanDetail.FULL, width)
-                + remedies.stream()
-                        .map(remedy -> width.wrapMessage(remedy) + "\n")
-                        .collect(Collectors.joining()));
+    public void readBack(Plan plan, ApplyResult result, List<String> remedies) {
+        boolean full = detail == PlanDetail.FULL;
+        List<RunFinding> findings = full
+                ? result.findings()
+                : FindingsView.news(result, ShippedResources.of(plan).helperNames());
+        if (!findings.isEmpty()) {
+            display.print(FindingsView.render(findings, style::red, full, width)
+                    + remedies.stream()
+                            .map(remedy -> width.wrapMessage(remedy) + "\n")
+                            .collect(Collectors.joining()));
+        }
     }
 
     @Override
@@ -193,9 +202,10 @@ public final class HumanReporter implements Reporter {
     }
 
     @Override
-    public void outputs(SortedMap<String, Value> outputs) {
-        if (!outputs.isEmpty()) {
-            display.print("\n" + style.bold("Outputs:") + "\n\n" + OutputView.renderAll(outputs));
+    public void outputs(SortedMap<String, Value> outputs, SortedMap<String, Value> changed) {
+        SortedMap<String, Value> shown = detail == PlanDetail.FULL ? outputs : changed;
+        if (!shown.isEmpty()) {
+            display.print("\n" + style.bold("Outputs:") + "\n" + OutputView.renderAll(shown));
         }
     }
 

@@ -18,9 +18,9 @@ import io.skep.cli.view.progress.Ticker;
 import io.skep.cli.warning.RemainingWork;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -102,16 +102,16 @@ public final class JsonReporter implements Reporter {
     }
 
     @Override
-    public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
-        output.applyCompleted(summary, operation);
+    public void applyCompleted(Plan plan, String operation, String elapsed) {
+        output.applyCompleted(PlanSummary.of(plan), operation);
     }
 
     @Override
-    public void readBack(List<RunFinding> findings, List<String> remedies) {
+    public void readBack(Plan plan, ApplyResult result, List<String> remedies) {
         output.printMessage(
                 "Read back what the apply touched",
                 "read_back",
-                JsonWriter.object().withEach("findings", findings, FindingsView::json));
+                JsonWriter.object().withEach("findings", result.findings(), FindingsView::json));
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class JsonReporter implements Reporter {
     }
 
     @Override
-    public void outputs(SortedMap<String, Value> outputs) {
+    public void outputs(SortedMap<String, Value> outputs, SortedMap<String, Value> changed) {
         output.printOutputs(outputs);
     }
 

@@ -2,14 +2,13 @@ package io.skep.cli.report;
 
 import io.skep.cli.rehearsal.Rehearsal;
 import io.skep.cli.view.message.HostMessages;
-import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.warning.RemainingWork;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -70,14 +69,14 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
      *
      * @param operation {@code apply}, {@code destroy} or {@code import}
      */
-    void applyCompleted(PlanSummary summary, String operation, String elapsed);
+    void applyCompleted(Plan plan, String operation, String elapsed);
 
     /**
      * Reports what an apply found when it read the resources that it had touched, after its last step.
      *
      * @param remedies what to do about anything that is out of service
      */
-    void readBack(List<RunFinding> findings, List<String> remedies);
+    void readBack(Plan plan, ApplyResult result, List<String> remedies);
 
     /**
      * Reports, at the end of an apply, that changes were deferred.
@@ -89,7 +88,12 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
     /** Reports, at the end of an apply whose steps have all succeeded, that it may have left work. */
     void remainingWork(List<RemainingWork> work);
 
-    void outputs(SortedMap<String, Value> outputs);
+    /**
+     * Reports the outputs after an apply.
+     *
+     * @param changed those of them that the apply has changed, which are all that a person needs to see
+     */
+    void outputs(SortedMap<String, Value> outputs, SortedMap<String, Value> changed);
 
     /** Prints a hint, such as the command to run next. JSON output omits hints. */
     @Override

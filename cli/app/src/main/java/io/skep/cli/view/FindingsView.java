@@ -3,6 +3,7 @@ package io.skep.cli.view;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
 import io.skep.plans.core.state.RunFinding.Thing;
@@ -71,6 +72,24 @@ public final class FindingsView {
         return out.toString();
     }
 
+    /**
+     * Returns the findings that tell the user something new. That leaves out a removal that the plan has listed, and what became of
+     * the given helper services. After a failure it also leaves out the planned changes of services, so that the cause stays in view.
+     */
+    public static List<RunFinding> news(ApplyResult result, Set<String> helpers) {
+        return result.findings().stream()
+                .filter(finding -> finding.verdict() != Verdict.PLANNED || isNews(finding, result, helpers))
+                .toList();
+    }
+
+    private static boolean isNews(RunFinding planned, ApplyResult result, Set<String> helpers) {
+        boolean isOfService = planned.kind() == Thing.SERVICE;
+        if (!result.isComplete()) {
+            return !isOfService || planned.event() == Happening.REMOVED;
+        }
+        return planned.event() != Happening.REMOVED && !(isOfService && helpers.contains(planned.name()));
+    }
+
     /** Says once what happened to several hosts, and leaves out that a deleted machine's node is gone. */
     private static List<String> condense(List<RunFinding> findings) {
         Set<String> deleted = findings.stream()
@@ -117,11 +136,11 @@ public final class FindingsView {
 
     private static String heading(Verdict verdict) {
         return switch (verdict) {
-            case PLANNED -> "Restarted, moved or removed, within the plan's impact:";
+            case PLANNED -> "What happened:";
             case UNRELATED -> "Changed meanwhile, with no sign that this apply caused it:";
-            case UNREAD -> "Could not be read back:";
-            case HELD_BACK -> "Losses held back, because the apply did not complete:";
-            case UNPLANNED -> "Happened during this apply, although the plan's impact did not name it:";
+            case UNREAD -> "Could not be checked afterward:";
+            case HELD_BACK -> "Not deleted, because the apply did not complete:";
+            case UNPLANNED -> "Happened during this apply, although the plan did not say so:";
             case UNMET -> "Still out of service:";
         };
     }

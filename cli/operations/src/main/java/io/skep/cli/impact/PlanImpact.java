@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param uninstalled the hosts that stay, but whose running engine is uninstalled
  * @param restartCauses why an engine restarts, by its host's address, if a change of the engine is the cause
  * @param hosts the hosts on which the plan may affect things that skep does not manage, such as standalone containers
+ * @param outlooks whether each service whose tasks may stop keeps serving
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
  * @param volumes the declared volumes that are moved or restored
  * @param replacedData the declared volumes that get other data, while their present data becomes an old copy
@@ -51,6 +52,7 @@ public record PlanImpact(
         Map<String, String> restartCauses,
         List<HostImpact> hosts,
         SwarmImpact swarm,
+        List<ServiceOutlook> outlooks,
         Optional<QuorumMargin> quorum,
         List<PermanentLoss> losses,
         List<VolumeImpact> volumes,
@@ -93,6 +95,7 @@ public record PlanImpact(
                 RestartCauses.fromStored(plan.metadata().forecasts()),
                 hosts,
                 swarm,
+                ServiceOutlook.of(plan, swarm.services()),
                 QuorumMargin.of(index),
                 PermanentLoss.of(effects, swarm, hosts, doomed),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),

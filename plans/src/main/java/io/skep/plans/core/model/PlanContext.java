@@ -89,8 +89,8 @@ public interface PlanContext {
     /** Returns whether a rule holds a resource as it is. The plan then treats it as unchanged, with its stored spec. */
     boolean isHeld(Address address);
 
-    /** Returns whether the topology's spec of a resource differs from the one in the state, apart from {@code ignore_changes}. */
-    boolean isEdited(Address address);
+    /** Returns how the topology's spec of a resource differs from the one in the state, apart from {@code ignore_changes}. */
+    List<Difference> edits(Address address);
 
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);

@@ -226,12 +226,13 @@ public final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
-    public boolean isEdited(Address address) {
+    public List<Difference> edits(Address address) {
         Entries stored = storedSpec(address);
         return spec(address).stream()
                 .flatMap(spec ->
                         inputs.differ().differences(inputs.types().of(address).schema(), spec, stored, stored).stream())
-                .anyMatch(difference -> !IgnoreChanges.isIgnored(lifecycle(address), difference));
+                .filter(difference -> !IgnoreChanges.isIgnored(lifecycle(address), difference))
+                .toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
@@ -116,8 +117,8 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
-    public boolean isEdited(Address address) {
-        return change(address).builds();
+    public List<Difference> edits(Address address) {
+        return differences(address);
     }
 
     @Override

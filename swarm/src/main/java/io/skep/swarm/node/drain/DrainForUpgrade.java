@@ -83,9 +83,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .evacuate(context, id, PreDrainSnapshot.required(context, address))
                 .forEach(service -> context.warnNow(
-                        WORKLOAD_DISRUPTED,
-                        "service " + service.describe() + " until " + address.label()
-                                + " is back, because no other node can run its tasks"));
+                        WORKLOAD_DISRUPTED, service.describeShortage() + " until " + address.label() + " is back"));
         GracePeriods.finishDrain(context, address, id);
         if (entry.get().isManager()) {
             // Check again, because another manager may have become unreachable during the drain.

@@ -99,7 +99,7 @@ public record DrainManually(
                     TaskEvacuation.REFUSED);
         }
         unschedulable.forEach(service -> context.warnNow(
-                WORKLOAD_DISRUPTED, "service " + service.describe() + " while " + address.label() + " is drained"));
+                WORKLOAD_DISRUPTED, service.describeShortage() + " while " + address.label() + " is drained"));
         if (command.equals(DRAIN)) {
             GracePeriods.awaitDrain(context, address, id);
         } else {

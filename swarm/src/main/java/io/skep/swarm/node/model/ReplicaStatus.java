@@ -135,6 +135,12 @@ public record ReplicaStatus(
                 + schedulingError.map(reason -> " (" + reason + ")").orElse("");
     }
 
+    /** Returns a clause such as {@code service db is down}, for a service whose tasks no other node can run. */
+    public String describeShortage() {
+        return "service " + name
+                + (totalRunning() == 0 ? " is down" : " runs only " + totalRunning() + " of " + replicas + " tasks");
+    }
+
     /**
      * Returns why Swarm would not replace the task if it stopped, or empty if it would. It treats a drained task like one that failed.
      *

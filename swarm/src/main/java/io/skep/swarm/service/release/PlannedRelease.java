@@ -3,6 +3,7 @@ package io.skep.swarm.service.release;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -71,12 +72,12 @@ public record PlannedRelease(String subject, List<String> services, String keptA
                                 ReleaseSubject.of(service, context.spec(service).orElse(Entries.NONE));
                         boolean isReleased = switch (context.change(service)) {
                             case Change.Update update ->
-                                changesTasks(update)
+                                changesTasks(update.differences())
                                         || !ReleaseState.of(context, subject).isWhole();
                             case Change.Create _ -> !context.isStored(service);
                             case Change.NoOp _, Change.Replace _, Change.Delete _, Change.Forget _ -> false;
                         };
-                        if (isReleased) {
+                        if (isReleased && !staysRolledBack(context, subject)) {
                             bySubject
                                     .computeIfAbsent(subject, _ -> new ArrayList<>())
                                     .add(service);
@@ -87,9 +88,15 @@ public record PlannedRelease(String subject, List<String> services, String keptA
                 .bySubject();
     }
 
+    /** While a hold lasts, the change of another service of the stack is no release. Its mark would end the hold. */
+    private static boolean staysRolledBack(PlanContext context, ReleaseSubject subject) {
+        ReleaseState state = ReleaseState.of(context, subject);
+        return state.isHeld() && state.services().stream().anyMatch(service -> context.isHeld(service.address()));
+    }
+
     /** A rollback leaves a service where it runs, so a change of its placement is no release. */
-    private static boolean changesTasks(Change.Update update) {
-        return update.differences().stream()
+    static boolean changesTasks(List<Difference> differences) {
+        return differences.stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
                 .anyMatch(attribute ->
                         !ServiceSchema.leavesTasksAlone(attribute) && !ServiceSchema.isPlacement(attribute));

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds a stack that was rolled back at its earlier release, until its definition changes or the user lifts the hold. Also warns
- * of a rollback that gives newer data to an older image.
+ * Holds the services of a stack that was rolled back at their earlier release, until a new version of one of them is released or the
+ * user lifts the hold. The stack's other services can change meanwhile. Also warns of a rollback that gives newer data to an older image.
  */
 public final class RollbackRules implements OrderRule {
 
@@ -38,7 +38,9 @@ public final class RollbackRules implements OrderRule {
         Set<Address> held = new TreeSet<>();
         for (ReleaseState release : ReleaseState.allOf(context)) {
             if (release.isHeld() && !isRedefined(context, release)) {
-                servicesOf(context, release).forEach(service -> held.addAll(heldWith(context, service)));
+                servicesOf(context, release).stream()
+                        .filter(service -> belongsToRelease(context, release, service))
+                        .forEach(service -> held.addAll(heldWith(context, service)));
             }
         }
         return held;
@@ -64,33 +66,50 @@ public final class RollbackRules implements OrderRule {
         return services;
     }
 
+    /** Returns whether a change of the service would carry out a part of the release that was rolled back. */
+    private static boolean belongsToRelease(PlanContext context, ReleaseState release, Address service) {
+        // What is removed goes last, so the failed release may have been the one to remove it.
+        boolean isRemoved = !context.desiredAddresses(Kinds.SERVICE).contains(service);
+        return isRemoved
+                || release.latest().awaited().contains(service.toString())
+                || release.services().stream()
+                        .anyMatch(member -> member.address().equals(service) && isPartOfHold(member));
+    }
+
+    private static boolean isPartOfHold(ReleaseState.Member member) {
+        return member.mark().isHold() || member.isMigration();
+    }
+
     /**
      * Returns whether the topology has another version than the one that was rolled back. The state has that version of each
      * service that the release has reached, so the others cannot tell.
      */
     private static boolean isRedefined(PlanContext context, ReleaseState release) {
-        List<String> neverReached = release.latest().awaited();
-        Set<Address> services = servicesOf(context, release);
-        boolean isRemoved = Collections.disjoint(services, context.desiredAddresses(Kinds.SERVICE));
+        boolean isRemoved = Collections.disjoint(servicesOf(context, release), context.desiredAddresses(Kinds.SERVICE));
         return isRemoved
-                || services.stream().anyMatch(service -> switch (context.change(service)) {
-                    case Change.Create _ ->
-                        !neverReached.contains(service.toString())
-                                && (context.isEdited(service) || context.observed(service) instanceof Observed.Absent);
-                    case Change.Update _ ->
-                        !neverReached.contains(service.toString())
-                                && (context.isEdited(service) || getsNewContent(context, service));
-                    case Change.Replace replace ->
-                        replace.cause() != Change.Cause.DIFFERENCES || context.isEdited(service);
-                    case Change.NoOp _ -> context.isEdited(service);
-                    // What is removed goes last, so the failed release may have been the one to remove it.
-                    case Change.Delete _, Change.Forget _ -> false;
-                });
+                || release.services().stream()
+                        .filter(RollbackRules::isPartOfHold)
+                        .map(ReleaseState.Member::address)
+                        .filter(service -> !release.latest().awaited().contains(service.toString()))
+                        .anyMatch(service -> hasNewVersion(context, service));
+    }
+
+    private static boolean hasNewVersion(PlanContext context, Address service) {
+        boolean isEdited = PlannedRelease.changesTasks(context.edits(service));
+        return switch (context.change(service)) {
+            case Change.Create _ -> isEdited || context.observed(service) instanceof Observed.Absent;
+            case Change.Update _ -> isEdited || getsNewContent(context, service);
+            case Change.Replace replace ->
+                replace.cause() != Change.Cause.DIFFERENCES
+                        || !context.edits(service).isEmpty();
+            case Change.NoOp _ -> isEdited;
+            case Change.Delete _, Change.Forget _ -> false;
+        };
     }
 
     private static boolean getsNewContent(PlanContext context, Address service) {
         return ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).contents().stream()
-                .anyMatch(context::isEdited);
+                .anyMatch(content -> !context.edits(content).isEmpty());
     }
 
     @Override
@@ -104,7 +123,7 @@ public final class RollbackRules implements OrderRule {
                 warnings.add(ServiceWarnings.RELEASE_HELD
                         .about(services, "The " + release.subject() + " was rolled back, and this plan leaves it so.")
                         .withHint(
-                                "A change to its definition is released as usual. To release it as it is, first run `skep rollback -lift "
+                                "A new version of a service that was rolled back is released as usual. A change of its replicas or placement waits, so scale it with `docker service scale` meanwhile.\nTo release the topology as it is, first run `skep rollback -lift "
                                         + release.subject().name() + "`."));
             }
         }

@@ -44,9 +44,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             "Fix the cause shown above. If the old tasks hold the place that the new ones need, add a node, or apply"
                     + " once with the update order \"stop-first\".");
 
-    /** The start of a sentence that {@link #forceAdvice} completes, for a task that has found no node. */
-    private static final String UNSCHEDULED =
-            "Swarm stops scheduling a task that was waiting when its service changed, so if a node has room by now";
+    /** The start of a sentence that {@link #forceAdvice} completes, for a task that has found no node. Swarm stops
+     * scheduling a task that was waiting when its service changed.
+     */
+    private static final String UNSCHEDULED = "If its tasks still wait once a node has room for them";
     /** The start of a sentence that {@link #forceAdvice} completes, for a task that its node never began to prepare. */
     private static final String STALLED =
             "An engine that could not record a task, as on a full disk, does not try again. Once the node works";
@@ -183,8 +184,9 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
      */
     private NextStep forceAdvice(ServiceSpec desired, String condition) {
         return NextStep.manual("Fix the cause shown above. " + condition + ", "
-                + (desired.mode().isJob() ? "start the job over" : "replace all tasks")
-                + " with \"docker service update --force " + dockerName() + "\".");
+                + (desired.mode().isJob()
+                        ? "start the job over with `docker service update --force " + dockerName() + "` on a manager."
+                        : "replace them with `skep restart -service=" + dockerName() + "`."));
     }
 
     private static RolloutSnapshot nextInTurn(ManagerPoll<RolloutSnapshot> poll)

@@ -4,6 +4,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.Durations;
+import io.skep.swarm.engineapi.document.OneShot;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,7 +35,7 @@ public final class AdaptDefaults {
     }
 
     /** Returns a service's attributes without these defaults, for a summary. */
-    public static Entries hiddenIn(Entries service) {
+    public static Entries hiddenIn(Entries service, String composeName) {
         Value startPeriod =
                 Values.text(Durations.format(startPeriod(service.get("wait")).toNanos()));
         Entries shown = without(service, "sysctls", KEEPALIVE_SYSCTL, Values.text(KEEPALIVE_SECONDS));
@@ -43,6 +44,12 @@ public final class AdaptDefaults {
         }
         shown = without(shown, "health", "start_period", startPeriod);
         shown = without(shown, "health", "command", Values.texts(List.of()));
+        Entries unwatched = without(shown, "labels", OneShot.CANDIDATE_LABEL, Values.text("true"));
+        if (!unwatched.equals(shown)) {
+            shown = without(unwatched, "restart", "delay", Values.text(RestartEquivalents.WATCHED_RESTART_DELAY));
+        }
+        shown = without(shown, "labels", OneShot.CANDIDATE_LABEL, Values.text(OneShot.LIKELY));
+        shown = shown.get("hostname").equals(Values.text(composeName)) ? shown.with("hostname", Value.NOTHING) : shown;
         return shown.get("wait").equals(Values.text(WAIT)) ? shown.with("wait", Value.NOTHING) : shown;
     }
 

@@ -27,7 +27,7 @@ record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
     private static final String ON_FAILURE = "on-failure";
 
     /** Gives apply the time to see that a watched task has succeeded, before Swarm starts the next. */
-    private static final String WATCHED_RESTART_DELAY = "15s";
+    static final String WATCHED_RESTART_DELAY = "15s";
 
     private static final String ADVICE_FOR_SERVERS = " If it is a server, give it \"restart: always\".";
 

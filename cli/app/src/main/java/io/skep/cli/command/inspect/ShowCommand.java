@@ -129,6 +129,7 @@ public final class ShowCommand extends ChildCommand {
                         .orElse("")
                 + PlanConclusion.render(
                         plan,
+                        components.types(),
                         view.planDetail(),
                         new DiagnosticsView(style(), width.columns(), /* compact= */ false),
                         width);

@@ -83,7 +83,8 @@ public final class RollbackCommand extends TopologyCommand {
         Optional<ExitCode> failure = run.execute(
                 cluster, steps, run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove), resume);
         if (failure.isEmpty()) {
-            run.print("\nRolled back " + release.subject() + ". An apply leaves it so until its definition changes.");
+            run.print(
+                    "\nRolled back " + release.subject() + ". An apply leaves it so until you release a new version.");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }

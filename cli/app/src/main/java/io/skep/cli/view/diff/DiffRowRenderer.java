@@ -2,6 +2,7 @@ package io.skep.cli.view.diff;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.text.Wording;
 import java.util.List;
 
@@ -11,8 +12,15 @@ public final class DiffRowRenderer {
 
     private final AnsiStyle style;
     private final StringBuilder out;
+    private final TextWidth terminal;
 
     public DiffRowRenderer(AnsiStyle style, StringBuilder out) {
+        this(style, out, TextWidth.PIPE);
+    }
+
+    /** Creates a renderer that puts a new string below the old one, if both do not fit on a line of the terminal. */
+    public DiffRowRenderer(AnsiStyle style, StringBuilder out, TextWidth terminal) {
+        this.terminal = terminal;
         this.style = style;
         this.out = out;
     }
@@ -34,7 +42,8 @@ public final class DiffRowRenderer {
                             symbol,
                             name,
                             width,
-                            highlightArrows(ControlCharacters.escape(text))
+                            highlightArrows(brokenAtArrow(
+                                            ControlCharacters.escape(text), column + width + "~  = ".length()))
                                     + replacementNote(forcesReplacement)
                                     + trailingComma(name));
                 case DiffRow.Line(String symbol, String text) ->
@@ -79,8 +88,13 @@ public final class DiffRowRenderer {
         out.append('\n');
     }
 
+    private String brokenAtArrow(String text, int start) {
+        boolean fits = !terminal.wrapsProse() || start + text.length() <= terminal.columns();
+        return fits ? text : text.replaceFirst("(?<!\\\\)\" -> \"", "\" -> \n\"");
+    }
+
     private String highlightArrows(String text) {
-        return text.contains(" -> ") ? text.replace(" -> ", " " + style.yellow("->") + " ") : text;
+        return text.replace(" -> ", " " + style.yellow("->") + " ").replace(" \n", "\n");
     }
 
     private String replacementNote(boolean forcesReplacement) {

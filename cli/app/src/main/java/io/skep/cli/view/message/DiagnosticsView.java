@@ -7,7 +7,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hcl.diagnostic.WarningTag;
-import io.skep.plans.text.Wording;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -48,14 +47,14 @@ public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
     }
 
     private static String footer(List<Diagnostic> warnings) {
-        long hazards =
-                warnings.stream().filter(warning -> warning.risk().isHazard()).count();
         if (warnings.size() == 1) {
-            String id = warnings.getFirst().tag().map(WarningTag::id).orElse("ID");
-            return "To read more, or to accept it: skep explain " + id;
+            return "To read more, or to accept it: skep explain " + idOf(warnings.getFirst());
         }
-        return Wording.count(warnings.size(), "warning")
-                + (hazards == 0 ? "" : " (" + Wording.count(hazards, "hazard") + ")")
-                + ". To read more, or to accept one: skep explain ID";
+        return "To read more about a warning, or to accept it, give its name to explain:\n  skep explain "
+                + idOf(warnings.getLast());
+    }
+
+    private static String idOf(Diagnostic warning) {
+        return warning.tag().map(WarningTag::id).orElse("");
     }
 }

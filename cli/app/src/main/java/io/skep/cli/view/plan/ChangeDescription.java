@@ -20,6 +20,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.network.SuccessorNames;
 import io.skep.swarm.secret.FileEdits;
+import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,9 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         if (change instanceof Change.Update update) {
             notes.addAll(Diffing.of(types.of(update.address())).notes(update));
         }
+        if (endsRollback(change)) {
+            notes.add("it was rolled back, and now gets the topology's version");
+        }
         if (change.address().is(Kinds.NETWORK)) {
             SuccessorNames.fromStored(metadata.forecasts(), change.address())
                     .ifPresent(name -> notes.add("the new network is named " + name));
@@ -86,6 +90,12 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             }
         }
         return new ChangeDescription(change.symbol(), action, notes, plannedRows(change));
+    }
+
+    private static boolean endsRollback(Change change) {
+        return change instanceof Change.Update update
+                && update.address().is(Kinds.SERVICE)
+                && update.before().get(ServiceSchema.ROLLED_BACK).equals(Values.bool(true));
     }
 
     private static String describe(FileEdits.FileEdit edit) {
@@ -185,6 +195,27 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Replace _ -> "";
         };
         return new ChangeDescription(change.symbol(), action, because(reason), rows(change));
+    }
+
+    /** Returns the description without the rows that count unchanged attributes. Unchanged lines and elements keep their place. */
+    ChangeDescription withoutUnchanged() {
+        return new ChangeDescription(symbol, action, notes, rows.map(ChangeDescription::withoutUnchanged));
+    }
+
+    private static List<DiffRow> withoutUnchanged(List<DiffRow> rows) {
+        return rows.stream()
+                .filter(row ->
+                        !(row instanceof DiffRow.Hidden hidden && hidden.noun().equals("attribute")))
+                .map(row -> row instanceof DiffRow.Group group
+                        ? new DiffRow.Group(
+                                group.symbol(),
+                                group.name(),
+                                group.open(),
+                                withoutUnchanged(group.rows()),
+                                group.close(),
+                                group.forcesReplacement())
+                        : row)
+                .toList();
     }
 
     /** Returns the action for several resources. */

@@ -2,13 +2,17 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.terminal.TextCells;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.view.brief.AddressList;
+import io.skep.cli.view.brief.WrittenDifferences;
 import io.skep.cli.view.diff.DiffRowRenderer;
-import io.skep.cli.view.plan.summary.AddressList;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,39 +27,59 @@ final class ChangeView {
 
     static final int ATTRIBUTE_COLUMN = 6;
 
-    /** Fewer changes than this are easier to read one by one. */
+    private static final int MAX_TITLE = 120;
+
+    /** Changes to fewer hosts than this are easier to read one by one. */
     private static final int SMALLEST_GROUP = 3;
 
     private final ResourceTypes types;
     private final AnsiStyle style;
     private final PlanMetadata metadata;
-    private final boolean grouped;
+    private final boolean brief;
     private final TextWidth width;
 
     /** The key by which changes are grouped: changes with equal keys can be rendered once. */
     private record Likeness(String kind, ChangeDescription description) {}
 
-    ChangeView(ResourceTypes types, AnsiStyle style, PlanMetadata metadata, boolean grouped, TextWidth width) {
+    ChangeView(ResourceTypes types, AnsiStyle style, PlanMetadata metadata, boolean brief, TextWidth width) {
         this.types = types;
         this.style = style;
         this.metadata = metadata;
-        this.grouped = grouped;
+        this.brief = brief;
         this.width = width;
     }
 
     /** Renders planned changes. */
     List<ChangeBlock> planned(List<Change> changes) {
-        return render(changes, change -> ChangeDescription.planned(change, types, metadata, style));
+        return render(changes, change -> describe(change));
     }
 
     /** Renders planned changes. For a resource that is destroyed, shows only the values that identify it. */
     List<ChangeBlock> plannedBriefly(List<Change> changes) {
         return render(changes, change -> {
-            ChangeDescription full = ChangeDescription.planned(change, types, metadata, style);
+            ChangeDescription full = describe(change);
             return change instanceof Change.Delete delete && DeletionRows.covers(delete)
                     ? new ChangeDescription(full.symbol(), full.action(), full.notes(), DeletionRows.of(delete))
                     : full;
         });
+    }
+
+    private ChangeDescription describe(Change change) {
+        return ChangeDescription.planned(brief ? asWritten(change) : change, types, metadata, style);
+    }
+
+    private Change asWritten(Change change) {
+        return change instanceof Change.Update update
+                        && !Kinds.isFromProvider(update.address().kind())
+                ? new Change.Update(
+                        update.address(),
+                        update.before(),
+                        update.after(),
+                        WrittenDifferences.of(
+                                update.address(),
+                                update.differences(),
+                                types.of(update.address()).schema()))
+                : change;
     }
 
     /** Renders changes that were made outside of skep. */
@@ -67,15 +91,18 @@ final class ChangeView {
      * Renders the changes in order. A large group of identical changes becomes one block, in place of its first change.
      */
     private List<ChangeBlock> render(List<Change> changes, Function<Change, ChangeDescription> describe) {
-        List<ChangeDescription> descriptions = changes.stream().map(describe).toList();
+        List<ChangeDescription> descriptions = changes.stream()
+                .map(describe)
+                .map(description -> brief ? description.withoutUnchanged() : description)
+                .toList();
         List<Likeness> likenesses = new ArrayList<>();
         Map<Likeness, List<Address>> groups = new HashMap<>();
         for (int index = 0; index < changes.size(); index++) {
             Address address = changes.get(index).address();
             ChangeDescription description = descriptions.get(index);
-            // A kind of resource allows grouping by giving its heading a plural, such as "hosts".
-            boolean mayGroup = grouped && !types.heading(address).plural().isEmpty();
-            likenesses.add(new Likeness(address.kind(), mayGroup ? description.withoutIdentity(address) : description));
+            boolean mayGroup = brief && !pluralOf(address).isEmpty();
+            boolean isOfHost = mayGroup && !address.is(Kinds.SERVICE);
+            likenesses.add(new Likeness(address.kind(), isOfHost ? description.withoutIdentity(address) : description));
             if (mayGroup) {
                 groups.computeIfAbsent(likenesses.getLast(), _ -> new ArrayList<>())
                         .add(address);
@@ -84,7 +111,7 @@ final class ChangeView {
         List<ChangeBlock> blocks = new ArrayList<>();
         for (int index = 0; index < changes.size(); index++) {
             List<Address> group = groups.getOrDefault(likenesses.get(index), List.of());
-            if (group.size() < SMALLEST_GROUP) {
+            if (group.size() < (changes.get(index).address().is(Kinds.SERVICE) ? 2 : SMALLEST_GROUP)) {
                 blocks.add(single(changes.get(index), descriptions.get(index)));
             } else if (group.getFirst().equals(changes.get(index).address())) {
                 blocks.add(several(group, likenesses.get(index).description()));
@@ -93,35 +120,44 @@ final class ChangeView {
         return blocks;
     }
 
+    /** Returns an empty string for a kind of resource whose changes are never grouped. Services often share an image or an env file. */
+    private String pluralOf(Address address) {
+        return address.is(Kinds.SERVICE) ? "services" : types.heading(address).plural();
+    }
+
+    /** Returns an address. A module's service also gets the name that Docker and the impact have for it. */
+    static String nameOf(Address address) {
+        boolean hasOtherName = address.is(Kinds.SERVICE) && !address.module().isEmpty();
+        return ControlCharacters.escapeName(
+                address + (hasOtherName ? " (" + ObjectNames.dockerName(address) + ")" : ""));
+    }
+
     private ChangeBlock single(Change change, ChangeDescription description) {
         String address = ControlCharacters.escapeName(change.address());
         Address previousAddress = metadata.moves().get(change.address());
         String text = change instanceof Change.NoOp && previousAddress != null
                 ? style.bold("  # " + ControlCharacters.escapeName(previousAddress)) + " has moved to "
                         + style.bold(address) + "\n\n"
-                : style.bold("  # " + address) + " " + description.action() + "\n"
+                : style.bold("  # " + (brief ? nameOf(change.address()) : address)) + " " + description.action() + "\n"
                         + body(change.address(), description);
         return new ChangeBlock(change.symbol(), /* count= */ 1, address, text);
     }
 
     private ChangeBlock several(List<Address> addresses, ChangeDescription description) {
         Address first = addresses.getFirst();
-        String subject = addresses.size() + " " + types.heading(first).plural();
-        List<String> lines = AddressList.lines(addresses);
-        StringBuilder text = new StringBuilder(style.bold("  # " + subject) + " " + description.pluralAction() + ":\n");
-        text.append(addressLines(lines, style, width));
+        String subject = addresses.size() + " " + pluralOf(first);
         boolean oneName = addresses.stream().allMatch(address -> address.name().equals(first.name()));
-        text.append(body(oneName ? first : Address.of(first.kind(), "*"), description));
-        String title = subject + ": " + lines.getFirst() + (lines.size() > 1 ? " ..." : "");
-        return new ChangeBlock(description.symbol(), addresses.size(), title, text.toString());
+        String text = groupHeading(subject, description.pluralAction(), addresses, style, width)
+                + body(oneName ? first : Address.of(first.kind(), "*"), description);
+        String title = TextCells.clip(subject + ": " + AddressList.text(addresses), MAX_TITLE);
+        return new ChangeBlock(description.symbol(), addresses.size(), title, text);
     }
 
-    /** Returns the lines of an {@link AddressList} as comments. */
-    static String addressLines(List<String> lines, AnsiStyle style, TextWidth width) {
-        StringBuilder text = new StringBuilder();
-        lines.forEach(line ->
-                text.append(style.bold(width.wrapLine("  #   " + line, "#   "))).append('\n'));
-        return text.toString();
+    /** Returns the comment that names a group. It is wrapped in a pipe too, because a group may have thousands of members. */
+    static String groupHeading(
+            String subject, String action, List<Address> addresses, AnsiStyle style, TextWidth width) {
+        String line = "  # " + style.bold(subject) + " " + action + ": " + AddressList.text(addresses);
+        return new TextWidth(width.columns(), /* wrapsProse= */ true).wrapLine(line, "#   ") + "\n";
     }
 
     /** Returns a note as a comment. */
@@ -132,11 +168,15 @@ final class ChangeView {
     private String body(Address address, ChangeDescription description) {
         StringBuilder out = new StringBuilder();
         description.notes().forEach(note -> out.append(noteLines(note, width)));
+        // Of a replacement, only the symbol before the braces tells whether the new resource comes first.
+        boolean needsBraces = !brief || description.symbol().contains("/") || Kinds.isFromProvider(address.kind());
         description.rows().ifPresent(rows -> {
-            out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
-            out.append(" " + BlockName.of(address).header() + " {\n");
-            new DiffRowRenderer(style, out).write(rows, ATTRIBUTE_COLUMN);
-            out.append("    }\n");
+            if (needsBraces) {
+                out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
+                out.append(" " + BlockName.of(address).header() + " {\n");
+            }
+            new DiffRowRenderer(style, out, width).write(rows, ATTRIBUTE_COLUMN);
+            out.append(needsBraces ? "    }\n" : "");
         });
         return out.append('\n').toString();
     }

@@ -3,16 +3,14 @@ package io.skep.cli.view.plan;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
-import io.skep.cli.view.creation.Creation;
+import io.skep.cli.view.brief.Creation;
 import io.skep.cli.view.diff.CompactRows;
 import io.skep.cli.view.diff.DiffRowRenderer;
-import io.skep.cli.view.plan.summary.AddressList;
-import java.util.List;
 
 /** Renders what the short view says about a creation: a comment that names it, and its values in few lines. */
 record CreationView(AnsiStyle style, TextWidth width) {
 
-    /** Returns the text, which ends with an empty line. */
+    /** Returns the lines, each ending with a newline. */
     String render(Creation creation) {
         StringBuilder out = new StringBuilder(heading(creation));
         creation.notes().forEach(note -> out.append(ChangeView.noteLines(ControlCharacters.escapeName(note), width)));
@@ -20,15 +18,14 @@ record CreationView(AnsiStyle style, TextWidth width) {
         int room = width.columns() - ChangeView.ATTRIBUTE_COLUMN - "+ ".length();
         renderer.write(CompactRows.of(creation.values(), room), ChangeView.ATTRIBUTE_COLUMN);
         renderer.write(CompactRows.byHost(creation.valuesByHost(), room), ChangeView.ATTRIBUTE_COLUMN);
-        return out.append('\n').toString();
+        return out.toString();
     }
 
     private String heading(Creation creation) {
-        List<String> addresses = AddressList.lines(creation.addresses());
         if (creation.addresses().size() == 1) {
-            return style.bold("  # " + addresses.getFirst()) + " will be created\n";
+            return style.bold("  # " + ChangeView.nameOf(creation.addresses().getFirst())) + " will be created\n";
         }
-        return style.bold("  # " + creation.addresses().size() + " " + creation.plural()) + " will be created:\n"
-                + ChangeView.addressLines(addresses, style, width);
+        String subject = creation.addresses().size() + " " + creation.plural();
+        return ChangeView.groupHeading(subject, "will be created", creation.addresses(), style, width);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
-import io.skep.cli.view.creation.Creations;
+import io.skep.cli.view.brief.Creations;
 import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.deferral.OmittedChange;

@@ -2,7 +2,10 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.TextWidth;
-import io.skep.cli.view.creation.Creations;
+import io.skep.cli.view.brief.Creation;
+import io.skep.cli.view.brief.Creations;
+import io.skep.cli.view.brief.ShownChanges;
+import io.skep.cli.view.brief.Teardown;
 import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
@@ -17,19 +20,23 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Renders a plan as text: first the drift, then the planned actions and their reasons in dependency order, and last the
@@ -53,11 +60,7 @@ public final class PlanView {
     private final ChangeLineRenderer lineRenderer;
     private final List<Change> visible;
 
-    /** Whether any block written so far stands for several identical changes. */
-    private boolean hasGroups;
-
-    /** What the short view has left out so far, as phrases for the line that suggests {@code -full}. */
-    private final List<String> omissions = new ArrayList<>();
+    private final ShownChanges shown;
 
     private PlanView(Plan plan, ResourceTypes types, AnsiStyle style, PlanDetail detail, TextWidth width) {
         this.width = width;
@@ -67,7 +70,8 @@ public final class PlanView {
         this.detail = detail;
         this.changeView = new ChangeView(types, style, plan.metadata(), detail != PlanDetail.FULL, width);
         this.lineRenderer = new ChangeLineRenderer(style, plan.metadata());
-        this.visible = visibleChanges(plan);
+        this.shown = new ShownChanges(plan, types);
+        this.visible = visibleChanges(plan, detail == PlanDetail.SHORT ? shown.listed() : plan.changes());
     }
 
     /**
@@ -84,7 +88,7 @@ public final class PlanView {
             TextWidth width) {
         return changes(plan, types, priorOutputs, style, detail, width)
                 + PlanConclusion.render(
-                        plan, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
+                        plan, types, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
     }
 
     /** Renders a plan without its conclusion. The result is either an empty string or ends with an empty line. */
@@ -110,7 +114,7 @@ public final class PlanView {
                 (heading, changes) -> sections.add(new PlanSection(heading, view.changeView.planned(changes)));
         types.byHeading(view.nonDestroying()).forEach((group, changes) -> add.accept(group.title(), changes));
         view.forEachRemovalHeading(add);
-        List<DiffRow> outputs = outputRows(priorOutputs, plan);
+        List<DiffRow> outputs = view.outputRows(priorOutputs);
         if (!outputs.isEmpty()) {
             ChangeBlock block = new ChangeBlock("~", outputs.size(), "outputs", view.renderOutputs(outputs));
             sections.add(new PlanSection(OUTPUTS, List.of(block)));
@@ -121,6 +125,17 @@ public final class PlanView {
     /** Returns whether the plan has no actions and changes no outputs. */
     public static boolean hasNoChanges(Plan plan, SortedMap<String, Value> priorOutputs) {
         return plan.isEmpty() && new OutputComparison(plan.lineage()).allEqual(priorOutputs, plan.outputs());
+    }
+
+    /** Returns the outputs that are new, or have another value than before. */
+    public static SortedMap<String, Value> changedOutputs(
+            String lineage, SortedMap<String, Value> before, SortedMap<String, Value> after) {
+        OutputComparison comparison = new OutputComparison(lineage);
+        SortedMap<String, Value> changed = new TreeMap<>(after);
+        changed.entrySet()
+                .removeIf(output -> before.containsKey(output.getKey())
+                        && comparison.isEqual(before.getOrDefault(output.getKey(), Value.NOTHING), output.getValue()));
+        return changed;
     }
 
     /** Returns whether the plan has no changes, and has read every host. Only then is the cluster known to be unchanged. */
@@ -161,7 +176,8 @@ public final class PlanView {
     private String write(SortedMap<String, Value> priorOutputs) {
         List<Change> drift = relevantDrift(plan);
         if (!drift.isEmpty()) {
-            writeSection(DRIFT, drift, changeView::drift);
+            out.append(style.bold(DRIFT)).append("\n\n");
+            writeChanges(drift, changeView::drift);
         }
         if (!plan.isEmpty() && plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             writeActions();
@@ -169,26 +185,13 @@ public final class PlanView {
             writeLegend();
             out.append(introduction()).append("\n\n");
             writeActions();
-            writeWhatFullShows();
             out.append(HookRunsView.render(plan, style, detail));
         }
-        List<DiffRow> outputs = outputRows(priorOutputs, plan);
+        List<DiffRow> outputs = outputRows(priorOutputs);
         if (!outputs.isEmpty()) {
             out.append(OUTPUTS + ":\n").append(renderOutputs(outputs)).append('\n');
         }
         return out.toString();
-    }
-
-    /** Tells the user to add {@code -full}, if this view has left something out or has grouped changes. */
-    private void writeWhatFullShows() {
-        if (!omissions.isEmpty()) {
-            out.append(style.faint(width.wrapMessage(
-                            "Not shown: " + String.join("; ", omissions) + ". To see everything, add -full.")))
-                    .append("\n\n");
-        } else if (hasGroups) {
-            out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))
-                    .append("\n\n");
-        }
     }
 
     private String introduction() {
@@ -265,10 +268,24 @@ public final class PlanView {
                 out.append('\n');
             }
         }
-        forEachRemovalHeading((heading, removals) -> writeSection(
-                heading, removals, detail == PlanDetail.SHORT ? changeView::plannedBriefly : changeView::planned));
-        if (detail == PlanDetail.SHORT && visible.stream().anyMatch(DeletionRows::covers)) {
-            omissions.add("other values of what is destroyed");
+        forEachRemovalHeading(this::writeRemovals);
+    }
+
+    private void writeRemovals(String heading, List<Change> removals) {
+        if (detail != PlanDetail.SHORT) {
+            writeSection(heading, removals, changeView::planned);
+            return;
+        }
+        PlanIndex index = new PlanIndex(plan);
+        Map<Boolean, List<Change>> byTeardown =
+                removals.stream().collect(Collectors.partitioningBy(change -> Teardown.covers(change, index)));
+        writeChanges(byTeardown.getOrDefault(false, List.of()), changeView::plannedBriefly);
+        List<String> lines = Teardown.lines(byTeardown.getOrDefault(true, List.of()), shown);
+        if (!lines.isEmpty()) {
+            out.append("  # These will be " + style.red("destroyed") + ":\n");
+            lines.forEach(line -> out.append(width.wrapLine("  " + style.symbol("-") + " " + line, "    "))
+                    .append('\n'));
+            out.append('\n');
         }
     }
 
@@ -277,20 +294,10 @@ public final class PlanView {
     }
 
     private void writeCreations() {
-        Creations creations = Creations.of(plan, types);
-        if (creations.shown().isEmpty()) {
-            return;
-        }
-        out.append(style.bold("Created")).append("\n\n");
+        List<Creation> creations = Creations.of(plan, shown.listed(), types);
         CreationView view = new CreationView(style, width);
-        creations.shown().forEach(creation -> out.append(view.render(creation)));
-        if (!creations.parts().isEmpty()) {
-            out.append(style.faint(width.wrapMessage("The totals also count "
-                            + String.join(", ", creations.parts()).replaceFirst(", ([^,]*)$", " and $1") + ".")))
-                    .append("\n\n");
-        }
-        omissions.add("defaults"
-                + (creations.derived() == 0 ? "" : " and " + Wording.count(creations.derived(), "derived resource")));
+        creations.forEach(creation -> out.append(view.render(creation)));
+        out.append(creations.isEmpty() ? "" : "\n");
     }
 
     private List<Change> nonDestroying() {
@@ -308,24 +315,25 @@ public final class PlanView {
                 .values()
                 .forEach(removals::addAll);
         action.accept(
-                "Destroyed",
+                "To destroy",
                 removals.stream().filter(Change.Delete.class::isInstance).toList());
         action.accept(
-                "Removed from the state",
+                "To remove from the state",
                 removals.stream().filter(Change.Forget.class::isInstance).toList());
     }
 
+    /** In the short view, each change says what it is, so it needs no heading. */
     private void writeSection(
             String heading, List<Change> changes, Function<List<Change>, List<ChangeBlock>> renderer) {
-        if (changes.isEmpty()) {
-            return;
+        if (!changes.isEmpty()) {
+            out.append(detail == PlanDetail.SHORT ? "" : style.bold(heading) + "\n\n");
+            writeChanges(changes, renderer);
         }
-        out.append(style.bold(heading)).append("\n\n");
+    }
+
+    private void writeChanges(List<Change> changes, Function<List<Change>, List<ChangeBlock>> renderer) {
         if (detail.showsAttributes()) {
-            for (ChangeBlock block : renderer.apply(changes)) {
-                out.append(block.text());
-                hasGroups |= block.count() > 1;
-            }
+            renderer.apply(changes).forEach(block -> out.append(block.text()));
         } else {
             changes.forEach(this::writeLine);
             out.append('\n');
@@ -341,9 +349,9 @@ public final class PlanView {
     }
 
     /** Returns the changes to show: those that have an action, and those that are moved or imported. */
-    private static List<Change> visibleChanges(Plan plan) {
+    private static List<Change> visibleChanges(Plan plan, List<Change> changes) {
         SortedMap<Address, Address> moves = plan.metadata().moves();
-        return plan.changes().stream()
+        return changes.stream()
                 .filter(change -> !change.address().is(Kinds.PROVIDER))
                 .filter(change -> !(change instanceof Change.NoOp)
                         || plan.metadata().imports().containsKey(change.address())
@@ -351,7 +359,7 @@ public final class PlanView {
                 .toList();
     }
 
-    private static List<DiffRow> outputRows(SortedMap<String, Value> before, Plan plan) {
+    private List<DiffRow> outputRows(SortedMap<String, Value> before) {
         SortedMap<String, Value> after = plan.outputs();
         OutputComparison comparison = new OutputComparison(plan.lineage());
         SortedSet<String> names = new TreeSet<>(before.keySet());
@@ -360,10 +368,18 @@ public final class PlanView {
         for (String name : names) {
             Value oldValue = before.getOrDefault(name, Value.NOTHING);
             Value newValue = after.getOrDefault(name, Value.NOTHING);
-            if (!comparison.isEqual(oldValue, newValue)) {
+            if (!comparison.isEqual(oldValue, newValue) && isWorthShowing(oldValue, newValue)) {
                 rows.add(DiffRows.changed(name, oldValue, newValue, /* forcesReplacement= */ false));
             }
         }
         return List.copyOf(rows);
+    }
+
+    /** The apply prints a new output once it is known, and a teardown takes every output with it. */
+    private boolean isWorthShowing(Value before, Value after) {
+        boolean isNewAndUnknown = before instanceof Value.Nothing && OpaqueValues.containsUnknown(after);
+        return detail != PlanDetail.SHORT
+                || visible.isEmpty()
+                || !(isNewAndUnknown || plan.metadata().mode() == PlanOptions.Mode.DESTROY);
     }
 }

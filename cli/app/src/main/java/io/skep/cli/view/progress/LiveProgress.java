@@ -61,7 +61,7 @@ public final class LiveProgress implements ProgressDisplay {
     public synchronized void onEvent(Event event) {
         Instant now = clock.instant();
         if (event instanceof Event.PhaseEntered) {
-            printRefreshSummary();
+            endRefresh();
         }
         running.track(event, now);
         narration.track(event);
@@ -88,7 +88,7 @@ public final class LiveProgress implements ProgressDisplay {
 
     @Override
     public synchronized void print(String text) {
-        printRefreshSummary();
+        endRefresh();
         if (!text.isEmpty()) {
             region.print(ControlCharacters.escape(text.stripTrailing(), () -> style == AnsiStyle.COLORED));
         }
@@ -117,7 +117,7 @@ public final class LiveProgress implements ProgressDisplay {
     public synchronized void close() {
         closed = true;
         region.erase();
-        printRefreshSummary();
+        endRefresh();
         finishBoard();
     }
 
@@ -142,8 +142,9 @@ public final class LiveProgress implements ProgressDisplay {
         print(width().wrapLine(redaction.apply(line), "  "));
     }
 
-    private void printRefreshSummary() {
-        running.takeRefreshSummary(clock.instant()).ifPresent(region::print);
+    /** The user has watched the refresh, so its summary is dropped. */
+    private void endRefresh() {
+        var _ = running.takeRefreshSummary(clock.instant());
     }
 
     private void draw() {

@@ -3,6 +3,7 @@ package io.skep.cli.view.progress;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.TextCells;
 import io.skep.cli.terminal.TextSanitizer;
+import io.skep.cli.view.brief.DerivedResources;
 import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
@@ -13,16 +14,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The rows of a running plan, one for each {@link ProgressSubject}. Not thread-safe. */
 final class ProgressBoard {
     private final Map<String, ProgressRow> rowsByStep = new HashMap<>();
     private final List<ProgressRow> rows;
+
+    /** The rows with a step for something that the user wrote. A host has a row also for the images that it keeps. */
+    private final Set<ProgressRow> rowsOfUser = new HashSet<>();
+
     private final StepNarration narration;
     private final Instant startedAt;
     private int completedSteps;
@@ -39,6 +46,9 @@ final class ProgressBoard {
                         ProgressSubject.of(upcoming.step()),
                         subject -> new ProgressRow(subject, achievements.getOrDefault(subject.address(), "Done")));
                 row.addStep();
+                if (!DerivedResources.includesKind(upcoming.step().address())) {
+                    rowsOfUser.add(row);
+                }
                 rowsByStep.put(upcoming.id(), row);
             }
         }
@@ -117,9 +127,13 @@ final class ProgressBoard {
                 + (hidden == 0 ? "" : ", " + Wording.count(hidden, "line") + " not shown");
     }
 
-    /** Returns one line for each outcome, with the failures last. */
+    /** Returns one line for each outcome, with the failures last. A run that did all that its plan said gets none. */
     List<String> summary() {
+        if (rows.stream().allMatch(row -> row.status() == ProgressRow.Status.DONE)) {
+            return List.of();
+        }
         Map<String, List<ProgressSubject>> byOutcome = rows.stream()
+                .filter(row -> rowsOfUser.contains(row) || row.status() == ProgressRow.Status.FAILED)
                 .sorted(Comparator.comparing(ProgressRow::status).reversed())
                 .collect(Collectors.groupingBy(
                         ProgressRow::outcome,

@@ -95,7 +95,7 @@ final class RunningSteps {
                         : "Refreshing, " + Wording.count(existingResources, "resource") + " done";
             case STALE_CHECK -> "Checking that the plan is still current";
             case PREFLIGHT -> "Checking " + Wording.count(refreshesStarted, "host") + " before the first step";
-            case READ_BACK -> "Reading back what has changed";
+            case READ_BACK -> "Checking what has changed";
         };
         return activity + " [" + DurationFormat.elapsed(refreshDuration(now)) + "]";
     }

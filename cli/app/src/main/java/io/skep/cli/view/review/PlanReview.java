@@ -63,7 +63,7 @@ public record PlanReview(
         HookRunsView.topic(plan, detail).ifPresent(impact::add);
         return new PlanReview(
                 ControlCharacters.escapeName(plan.topology()),
-                PlanConclusion.sentence(plan),
+                PlanConclusion.sentence(plan, types, detail),
                 List.copyOf(impact),
                 warnings,
                 PlanView.sections(plan, types, priorOutputs, AnsiStyle.COLORED, detail),

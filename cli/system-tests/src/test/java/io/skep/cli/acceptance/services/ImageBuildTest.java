@@ -186,6 +186,18 @@ class ImageBuildTest {
 
     @Test
     @Order(6)
+    void a_release_waits_once_for_a_frozen_engine_and_gives_its_node_the_image() throws Exception {
+        example.lab().exec("containerd", "sh", "-c", "kill -STOP $(pidof dockerd)");
+
+        assertThat(deploy("thawed"))
+                .containsOnlyOnce("Waiting for the engine on containerd")
+                .containsSubsequence(
+                        "Configure Docker Engine on containerd", "Copy images to containerd", "Update service web")
+                .doesNotContain("did not respond");
+    }
+
+    @Test
+    @Order(7)
     void a_node_that_leaves_during_a_rollout_rejects_no_task() throws Exception {
         example.edit("swarm { role = \"worker\" }", "");
         write("page", "seven");
@@ -201,18 +213,6 @@ class ImageBuildTest {
                                 "-c",
                                 "docker exec $(docker ps -qf label=com.docker.swarm.task) cat /page"))
                 .containsExactly("seven");
-    }
-
-    @Test
-    @Order(7)
-    void a_release_waits_once_for_a_frozen_engine_and_gives_its_node_the_image() throws Exception {
-        example.lab().exec("containerd", "sh", "-c", "kill -STOP $(pidof dockerd)");
-
-        assertThat(deploy("thawed"))
-                .containsOnlyOnce("Waiting for the engine on containerd")
-                .containsSubsequence(
-                        "Configure Docker Engine on containerd", "Copy images to containerd", "Update service web")
-                .doesNotContain("did not respond");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.skep.cli.impact.InterruptedUnit;
 import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.QuorumMargin;
+import io.skep.cli.impact.ServiceOutlook;
 import io.skep.cli.impact.WayBack;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
@@ -14,6 +15,7 @@ import io.skep.provision.firewall.ClosedPorts;
 import io.skep.provision.timer.NewestBackups;
 import io.skep.swarm.impact.HostContents;
 import io.skep.swarm.impact.HostImpact;
+import io.skep.swarm.impact.ServiceFate;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.volume.VolumeImpact;
 import io.skep.swarm.volume.backup.DoomedSnapshots;
@@ -41,7 +43,7 @@ public final class ImpactJson {
                                 .toList())
                 .with("restart_causes", causes(impact))
                 .withEach("hosts", impact.hosts(), ImpactJson::host)
-                .withEach("services", impact.services(), ImpactJson::service)
+                .withEach("services", impact.outlooks(), ImpactJson::service)
                 .with("services_complete", impact.swarm().complete())
                 .with("unplaceable", impact.unplaceable())
                 .withEach("left_behind", impact.leavingData(), ImpactJson::leftBehind)
@@ -179,13 +181,17 @@ public final class ImpactJson {
         return JsonWriter.object().with("address", drain.node().toString()).with("purpose", name(drain.purpose()));
     }
 
-    private static JsonWriter.Fields service(ServiceImpact service) {
+    private static JsonWriter.Fields service(ServiceOutlook outlook) {
+        ServiceImpact service = outlook.service();
         return JsonWriter.object()
                 .with("address", service.service().toString())
                 .with("effect", service.effects().getFirst().key())
                 .with("attributes", service.attributes())
                 .withEach("effects", service.effects(), TaskStop::key)
                 .with("managed", service.managed())
+                .with("availability", name(outlook.availability()))
+                .withEach("reasons", outlook.fates(), ServiceFate::key)
+                .with("interrupted_on", service.serving().interruptedOn())
                 .withIf(service.rollouts() > 1, "rollouts", service.rollouts())
                 .withIf(
                         service.gracePeriod().isPresent(),

@@ -74,22 +74,23 @@ final class DataImpactView {
                 .orElse("the age of its newest snapshot is not known");
     }
 
-    /** Returns a volume that is erased, with what is left of its data. */
-    Item lostVolume(Address volume) {
-        return new Item(
-                volume.toString(), wayBack(volume).map(DataImpactView::loss).orElse("the data"));
+    /** Says what is left of the data of a volume that is erased. */
+    String whatIsLost(Address volume) {
+        return wayBack(volume).map(DataImpactView::loss).orElse("the data");
     }
 
     private static String loss(WayBack way) {
-        if (way.deletedRepositoryHost().isPresent()) {
+        if (!way.hasBackups()) {
+            return "it has NO BACKUP";
+        } else if (way.deletedRepositoryHost().isPresent()) {
             return "the data; no way back, because its repository is on "
                     + way.deletedRepositoryHost().get();
         } else if (way.repositoryOnMachine()) {
             return "the data; no way back, unless its repository is on a mounted share"
                     + (way.lastBackup() ? ", which gets a last backup" : "");
         }
-        boolean mayHaveSnapshot = way.hasBackups()
-                && way.newest().map(newest -> newest.time().isPresent()).orElse(true);
+        boolean mayHaveSnapshot =
+                way.newest().map(newest -> newest.time().isPresent()).orElse(true);
         return (mayHaveSnapshot ? "what was written since the last backup; " : "the data; no way back, because ")
                 + snapshots(way);
     }

@@ -1,45 +1,35 @@
 package io.skep.cli.view.plan.summary;
 
-import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.PlanImpact.Drain;
 import io.skep.cli.impact.QuorumMargin;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.view.brief.AddressList;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanIndex;
-import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.TaskStop;
+import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.warning.EngineWarnings;
-import io.skep.swarm.engineapi.document.Durations;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.volume.VolumeImpact;
 import io.skep.swarm.volume.VolumeWriters;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Puts the impact of a plan into words, which the text, HTML and Markdown views share. */
 public final class ImpactView {
 
     private static final int MAX_NAMES = 8;
-
-    /** The smallest number of consecutive similar drain batches that is shortened to one line. */
-    private static final int SHORTEST_RUN = 5;
 
     private ImpactView() {}
 
@@ -70,33 +60,34 @@ public final class ImpactView {
         }
     }
 
-    /** Returns the impact section and an empty line after it, or an empty string if there are no topics. */
+    /** Returns the lines of the impact, or an empty string if there are no topics. */
     static String render(Plan plan, AnsiStyle style, PlanDetail detail, TextWidth width) {
         List<Topic> topics = topics(plan, detail);
         if (topics.isEmpty()) {
             return "";
         }
-        StringBuilder out = new StringBuilder(style.bold("Impact")).append("\n\n");
+        StringBuilder out = new StringBuilder();
         for (Topic topic : topics) {
             String heading = topic.heading() + (topic.items().isEmpty() ? "." : ":");
-            out.append(width.wrapLine("  " + (topic.severe() ? style.red(heading) : heading), ""))
-                    .append('\n');
-            topic.items().forEach(item -> out.append(render(item, style, width)).append('\n'));
+            String styled = topic.severe() ? style.red(heading) : heading;
+            List<String> items =
+                    topic.items().stream().map(item -> render(item, style)).toList();
+            if (items.size() == 1
+                    && DiagnosticRenderer.visibleLength(heading + " " + items.getFirst()) <= width.columns()) {
+                out.append(styled + " " + items.getFirst() + "\n");
+            } else {
+                out.append(width.wrapLine(styled, "")).append('\n');
+                items.forEach(
+                        item -> out.append(width.wrapLine("  " + item, "  ")).append('\n'));
+            }
         }
-        return out.append('\n').toString();
+        return out.toString();
     }
 
-    /** A note that does not fit beside its subject starts a line of its own. */
-    private static String render(Item item, AnsiStyle style, TextWidth width) {
-        String subject = "    " + (item.position().isEmpty() ? "" : item.position() + ". ") + item.subject();
-        if (item.note().isEmpty()) {
-            return width.wrapLine(subject, "  ");
-        }
-        String note = style.faint("(" + item.note() + ")");
-        String beside = width.wrapLine(subject + "  " + note, "  ");
-        return beside.contains("\n")
-                ? width.wrapLine(subject, "  ") + "\n" + width.wrapLine("      " + note, " ")
-                : beside;
+    private static String render(Item item, AnsiStyle style) {
+        return (item.position().isEmpty() ? "" : item.position() + ". ")
+                + item.subject()
+                + (item.note().isEmpty() ? "" : " " + style.faint("(" + item.note() + ")"));
     }
 
     /** Returns the topics. There are none for a plan that only adds resources and has no impact. */
@@ -117,7 +108,8 @@ public final class ImpactView {
         HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
         RestartImpactView restarts = new RestartImpactView(impact);
         DataImpactView data = new DataImpactView(impact, detail);
-        List<Topic> topics = new ArrayList<>(List.of(
+        ServiceImpactView services = new ServiceImpactView(impact, index, detail);
+        List<Topic> topics = withItems(List.of(
                 Topic.plain("Nodes drained, in this order", drains(impact, index, detail == PlanDetail.FULL)),
                 Topic.warning("Hosts that reboot, with all that runs on them", restarts.reboots(/* certain= */ true)),
                 Topic.warning(
@@ -153,38 +145,48 @@ public final class ImpactView {
                 Topic.warning("Volumes that are removed, and the way back to their data", data.waysBack()),
                 Topic.warning(
                         "Snapshots that the next backup removes, because keep is shorter", data.doomedSnapshots()),
-                Topic.plain("Services that may restart or stop", services(impact.services())),
-                Topic.plain("Services whose tasks skep waits for", gracePeriods(impact, /* cutShort= */ false)),
-                Topic.warning(
-                        "Services whose tasks may be killed before their grace period ends",
-                        gracePeriods(impact, /* cutShort= */ true)),
-                Topic.warning("Services with tasks that no node can run", addresses(impact.unplaceable(), "")),
-                Topic.warning(
-                        "Services whose data may be corrupted",
-                        addresses(overlapping, "start-first: two tasks write to a volume at once")),
-                Topic.warning("Data that may be left behind on a node", leftBehind(impact.leavingData())),
                 Topic.plain(
                         "Provider resources changed in place",
                         addresses(impact.providerUpdates(), "skep cannot know what that interrupts or erases"))));
-        topics.removeIf(topic -> topic.items().isEmpty());
+        impact.quorum()
+                .filter(quorum -> detail == PlanDetail.FULL || isReduced(quorum))
+                .map(quorum -> quorum(quorum, detail))
+                .ifPresent(topics::add);
         if (!impact.swarm().complete()) {
             topics.add(Topic.warning(
                     "The swarm's list of services was not read, so others may be affected too", List.of()));
         }
-        impact.quorum()
-                .filter(quorum -> detail == PlanDetail.FULL || isReduced(quorum))
-                .map(ImpactView::quorum)
-                .ifPresent(topics::add);
+        List<Topic> ofServices = new ArrayList<>(List.of(
+                Topic.plain("Services whose tasks skep waits for", services.gracePeriods(/* cutShort= */ false)),
+                Topic.warning(
+                        "Services whose tasks may be killed before their grace period ends",
+                        services.gracePeriods(/* cutShort= */ true))));
+        ofServices.addAll(services.topics());
+        ofServices.addAll(List.of(
+                Topic.warning(
+                        "Services with tasks that no node can run", ServiceImpactView.named(impact.unplaceable(), "")),
+                Topic.warning(
+                        "Services whose data may be corrupted",
+                        ServiceImpactView.named(overlapping, "start-first: two tasks write to a volume at once")),
+                Topic.warning("Data that may be left behind on a node", leftBehind(impact.leavingData()))));
+        topics.addAll(withItems(ofServices));
         if (!data.losses().isEmpty()) {
-            topics.add(Topic.warning("Lost for good", losses(data, hosts)));
+            topics.add(Topic.warning(
+                    "This deletes data, which cannot be undone", new LossesView(index, data, hosts).items()));
         } else if (impact.leavingData().isEmpty()
                 && overlapping.isEmpty()
                 && impact.hosts().isEmpty()
                 && impact.providerUpdates().isEmpty()
                 && restoredVolumes(impact, index).isEmpty()) {
-            topics.add(Topic.plain("Nothing is lost for good", List.of()));
+            topics.add(Topic.plain("No data is deleted", List.of()));
         }
         return topics;
+    }
+
+    private static List<Topic> withItems(List<Topic> topics) {
+        return topics.stream()
+                .filter(topic -> !topic.items().isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /**
@@ -210,7 +212,7 @@ public final class ImpactView {
     }
 
     /**
-     * Lists the batches of nodes in order. Unless the view is {@code full}, a long run of similar batches becomes one
+     * Lists the batches of nodes in order. Unless the view is {@code full}, a run of similar batches becomes one
      * line.
      */
     private static List<Item> drains(PlanImpact impact, PlanIndex index, boolean full) {
@@ -223,16 +225,19 @@ public final class ImpactView {
             while (!full && end < batches.size() && areAlike(impact, batches.get(end), batch)) {
                 end++;
             }
-            int length = end - start < SHORTEST_RUN ? 1 : end - start;
+            int length = end - start;
             List<String> names = batches.subList(start, start + length).stream()
                     .flatMap(List::stream)
-                    .map(drain ->
-                            ControlCharacters.escapeName(hostName(drain.node().host(), index)))
+                    .map(drain -> ControlCharacters.escapeName(
+                            HostList.nameOf(drain.node().host(), index)))
                     .toList();
-            String pace = length == 1 ? "" : "; " + names.size() + " nodes, " + batch.size() + " at a time";
+            String total = names.size() > MAX_NAMES ? names.size() + " nodes, " : "";
+            String pace = length == 1 ? "" : "; " + total + batch.size() + " at a time";
             String position = (start + 1) + (length == 1 ? "" : "-" + (start + length));
             items.add(new Item(
-                    position, full ? String.join(", ", names) : abbreviate(names), purposes(impact, batch) + pace));
+                    length == batches.size() ? "" : position,
+                    full ? String.join(", ", names) : abbreviate(names),
+                    purposes(impact, batch) + pace));
             start += length;
         }
         return items;
@@ -246,18 +251,6 @@ public final class ImpactView {
         return first.size() == second.size()
                 && purposes(impact, first).equals(purposes(impact, second))
                 && first.stream().anyMatch(Drain::manager) == second.stream().anyMatch(Drain::manager);
-    }
-
-    /**
-     * Returns a host's label, unless that is made up from an index and the host has another name. The label of {@code
-     * host.worker[1]} is worker-1, which is often the name of {@code host.worker[0]}.
-     */
-    private static String hostName(Address host, PlanIndex index) {
-        boolean isCounted = host.key().filter(key -> !key.startsWith("\"")).isPresent();
-        Entries values = index.spec(host).orElse(Entries.NONE).overlaidWith(index.before(host));
-        return isCounted && values.get("name") instanceof Value.Text(String name) && !name.equals(host.label())
-                ? name + " (" + host + ")"
-                : host.label();
     }
 
     private static String abbreviate(List<String> names) {
@@ -278,63 +271,6 @@ public final class ImpactView {
                 })
                 .distinct()
                 .collect(Collectors.joining(", "));
-    }
-
-    private static List<Item> services(List<ServiceImpact> services) {
-        Map<String, List<Address>> byNote = new LinkedHashMap<>();
-        services.stream()
-                .sorted(Comparator.comparing(service -> service.effects().getFirst()))
-                .forEach(service -> byNote.computeIfAbsent(note(service), _ -> new ArrayList<>())
-                        .add(service.service()));
-        return byNote.entrySet().stream()
-                .flatMap(entry -> addresses(entry.getValue(), entry.getKey()).stream())
-                .toList();
-    }
-
-    private static List<Item> gracePeriods(PlanImpact impact, boolean cutShort) {
-        Map<Duration, List<Address>> byLength = new TreeMap<>(Comparator.reverseOrder());
-        impact.services()
-                .forEach(service -> service.gracePeriod()
-                        .filter(period -> period.cutShort() == cutShort)
-                        .ifPresent(period -> byLength.computeIfAbsent(period.length(), _ -> new ArrayList<>())
-                                .add(service.service())));
-        List<Item> items = new ArrayList<>();
-        byLength.forEach((length, services) -> {
-            String period = Durations.format(length.toNanos());
-            String note = cutShort
-                    ? "stop_grace_period is " + period
-                    : "up to " + period + " each time, their stop_grace_period";
-            items.addAll(addresses(services, note));
-        });
-        return items;
-    }
-
-    private static String note(ServiceImpact service) {
-        TaskStop main = service.effects().getFirst();
-        // A rolling update or a pause stops every task, so the other causes add nothing.
-        boolean stopsEveryTask = main == TaskStop.RESTART || main == TaskStop.PAUSE;
-        List<TaskStop> causes = stopsEveryTask ? List.of(main) : service.effects();
-        String note = causes.stream().map(cause -> describe(cause, service)).collect(Collectors.joining("; "));
-        return service.managed() ? note : note + "; not managed by skep";
-    }
-
-    private static String describe(TaskStop cause, ServiceImpact service) {
-        List<String> changedAttributes = service.attributes();
-        String rollouts = service.rollouts() > 1 ? service.rollouts() + " rolling updates" : "rolling update";
-        String changed = String.join(", ", changedAttributes);
-        return switch (cause) {
-            case REMOVE -> "removed";
-            case REPLACE -> "replaced, and down in between";
-            case RESTART -> changedAttributes.isEmpty() ? rollouts : rollouts + ": " + changed;
-            case PAUSE -> "paused for its volume";
-            case RELOCATE ->
-                changedAttributes.isEmpty()
-                        ? "tasks on nodes that no longer meet the constraints"
-                        : "new " + changed + ": a task stays if its node qualifies";
-            case RESCHEDULE -> "tasks on nodes that go out of service";
-            case DETACH -> "tasks that use a drained cluster volume";
-            case SCALE_DOWN -> "scaled down";
-        };
     }
 
     private static List<Item> movedVolumes(PlanImpact impact, PlanIndex index) {
@@ -361,7 +297,7 @@ public final class ImpactView {
     /** Returns a text such as {@code volume.db: alpha -> beta}. */
     private static String route(VolumeImpact volume, PlanIndex index) {
         List<String> hosts = volume.hosts().stream()
-                .map(host -> hostName(Address.parse(host), index))
+                .map(host -> HostList.nameOf(Address.parse(host), index))
                 .toList();
         return volume.address() + ": " + String.join(" -> ", hosts);
     }
@@ -369,7 +305,7 @@ public final class ImpactView {
     private static List<Item> leftBehind(List<ServiceImpact> services) {
         return services.stream()
                 .map(service -> new Item(
-                        service.service() + ": " + String.join(", ", service.stranded()),
+                        ObjectNames.dockerName(service.service()) + ": " + String.join(", ", service.stranded()),
                         service.effects().contains(TaskStop.REMOVE)
                                 ? "stays on its node, unused"
                                 : "a new task may start without it"))
@@ -382,76 +318,32 @@ public final class ImpactView {
                 || quorum.lowest().reachable() < quorum.lowest().managers();
     }
 
-    private static Topic quorum(QuorumMargin quorum) {
+    private static Topic quorum(QuorumMargin quorum, PlanDetail detail) {
         QuorumMargin.ManagerCount lowest = quorum.lowest();
         List<Item> items = quorum.step().stream()
+                .filter(_ -> detail == PlanDetail.FULL)
                 .map(step -> new Item(step, "first at this step"))
                 .toList();
-        boolean onlyShrinks = lowest.reachable() == lowest.managers()
-                && lowest.managers() < quorum.before().managers();
-        String managers = onlyShrinks
-                ? Wording.count(lowest.managers(), "manager") + " instead of "
-                        + quorum.before().managers()
-                : lowest.reachable() + " of " + Wording.count(lowest.managers(), "manager") + " reachable";
-        if (lowest.margin() >= 0) {
-            String mayFail = lowest.margin() == 0 ? "no other" : lowest.margin() + " more";
+        String reachable = lowest.reachable() + " of " + Wording.count(lowest.managers(), "manager");
+        if (lowest.margin() < 0) {
+            return Topic.warning(
+                    lowest.managers() == 1
+                            ? "The swarm cannot be managed while its one manager is down"
+                            : "The swarm has no quorum (" + reachable + " reachable)",
+                    items);
+        } else if (lowest.reachable() == lowest.managers()) {
+            boolean shrinks = lowest.managers() < quorum.before().managers();
             return Topic.plain(
-                    "Lowest quorum margin is " + lowest.margin() + " (" + managers + "; " + mayFail + " may fail)",
+                    "The swarm " + (shrinks ? "shrinks to " : "has ") + Wording.count(lowest.managers(), "manager")
+                            + ", of which " + (lowest.margin() == 0 ? "none" : lowest.margin()) + " may fail",
                     items);
         }
-        return Topic.warning(
-                lowest.managers() == 1
-                        ? "The swarm cannot be managed while its one manager is down"
-                        : "The swarm has no quorum (" + managers + ")",
-                items);
+        String mayFail = (lowest.margin() == 0 ? "no other" : lowest.margin() + " more") + " may fail";
+        return Topic.plain("While only " + reachable + " are up, " + mayFail, items);
     }
 
-    private static List<Item> losses(DataImpactView data, HostImpactView hosts) {
-        List<PermanentLoss> losses = data.losses();
-        List<Item> items = new ArrayList<>();
-        for (LossKind kind : LossKind.values()) {
-            List<PermanentLoss> ofKind =
-                    losses.stream().filter(loss -> loss.kind() == kind).toList();
-            List<Address> lost = ofKind.stream().map(PermanentLoss::address).toList();
-            items.addAll(
-                    switch (kind) {
-                        case HOST ->
-                            addresses(
-                                    lost,
-                                    lost.size() == 1
-                                            ? "the machine and its disks"
-                                            : lost.size() + " machines and their disks");
-                        case LOCAL_VOLUMES -> lostVolumes(ofKind, "any data in these local volumes on those machines");
-                        case ANONYMOUS_VOLUMES -> lostVolumes(ofKind, "Swarm removes it with the task's container");
-                        case VOLUME -> lost.stream().map(data::lostVolume).toList();
-                        case OLD_COPIES -> lostVolumes(ofKind, "old copies");
-                        case SNAPSHOTS -> data.lostSnapshots();
-                        case CONTENT -> addresses(lost, "any content that skep did not write");
-                        case SECRET -> addresses(lost, "the value, unless you have a copy");
-                        case SWARM -> addresses(lost, "its Raft data, certificate authority and join tokens");
-                        case PROVIDER_RESOURCE ->
-                            addresses(
-                                    lost,
-                                    "skep cannot know what "
-                                            + (lost.size() == 1 ? "it holds or serves" : "they hold or serve"));
-                        case CONTAINERS -> hosts.lostContainers();
-                        case UNMANAGED_VOLUMES -> hosts.volumes();
-                    });
-        }
-        return items;
-    }
-
-    private static List<Item> lostVolumes(List<PermanentLoss> losses, String note) {
-        return losses.stream()
-                .map(loss -> new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note))
-                .toList();
-    }
-
-    /** Formats the addresses as lines and returns an item for each line. Only the last item has the note. */
-    private static List<Item> addresses(List<Address> addresses, String note) {
-        List<String> lines = addresses.isEmpty() ? List.of() : AddressList.lines(addresses);
-        return IntStream.range(0, lines.size())
-                .mapToObj(index -> new Item(lines.get(index), index == lines.size() - 1 ? note : ""))
-                .toList();
+    /** Returns one item that lists the addresses, or none if there are none. */
+    static List<Item> addresses(List<Address> addresses, String note) {
+        return addresses.isEmpty() ? List.of() : List.of(new Item(AddressList.text(addresses), note));
     }
 }

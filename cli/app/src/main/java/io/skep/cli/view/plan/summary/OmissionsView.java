@@ -3,6 +3,7 @@ package io.skep.cli.view.plan.summary;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.view.brief.AddressList;
 import io.skep.cli.view.plan.summary.ImpactView.Item;
 import io.skep.cli.view.plan.summary.ImpactView.Topic;
 import io.skep.plans.core.deferral.Deferral;
@@ -52,8 +53,8 @@ public final class OmissionsView {
             bySymbol.computeIfAbsent(change.symbol(), _ -> new ArrayList<>()).add(change.address());
         }
         List<Item> items = new ArrayList<>();
-        bySymbol.forEach((symbol, addresses) ->
-                AddressList.lines(addresses).forEach(line -> items.add(new Item("", symbol + " " + line, ""))));
+        bySymbol.forEach(
+                (symbol, addresses) -> items.add(new Item("", symbol + " " + AddressList.text(addresses), "")));
         return items;
     }
 

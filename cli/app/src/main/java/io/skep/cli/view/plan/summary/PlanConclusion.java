@@ -6,13 +6,14 @@ import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.message.DiagnosticsView;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.image.MovingTags;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Renders the end of a plan, which stands right above the question: what the plan leaves out, the impact, the warnings and the totals. */
+/** Renders the end of a plan, which stands right above the question: what the plan leaves out, the warnings, the impact and the totals. */
 public final class PlanConclusion {
     private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
     private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
@@ -22,19 +23,20 @@ public final class PlanConclusion {
     private PlanConclusion() {}
 
     /** Renders the conclusion. That of a command has no totals, and may be empty. */
-    public static String render(Plan plan, PlanDetail detail, DiagnosticsView diagnostics, TextWidth width) {
+    public static String render(
+            Plan plan, ResourceTypes types, PlanDetail detail, DiagnosticsView diagnostics, TextWidth width) {
         AnsiStyle style = diagnostics.style();
         String accepted = detail == PlanDetail.FULL ? acceptances(plan, style) : "";
         String warnings = diagnostics.warningsOf(plan);
         if (plan.isCommand()) {
-            return (HookRunsView.render(plan, style, detail) + ImpactView.render(plan, style, detail, width) + warnings)
+            return (HookRunsView.render(plan, style, detail) + warnings + ImpactView.render(plan, style, detail, width))
                     .stripTrailing();
         }
         String omitted = OmissionsView.render(plan.omissions(), style, width);
         if (plan.isEmpty()) {
             String sentence = plan.omissions().isEmpty()
                     ? style.bold(style.green(NO_CHANGES))
-                    : width.wrapMessage(style.bold(sentence(plan)));
+                    : width.wrapMessage(style.bold(withoutActions(plan.omissions())));
             return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             return accepted
@@ -42,18 +44,18 @@ public final class PlanConclusion {
                     + width.wrapMessage(
                             style.bold(REFRESH_ONLY) + " Applying it saves the refreshed values to the state.\n");
         }
-        return omitted + accepted + ImpactView.render(plan, style, detail, width) + warnings + style.bold("Plan: ")
-                + PlanSummary.of(plan).plannedText() + ".\n";
+        return omitted + accepted + warnings + ImpactView.render(plan, style, detail, width) + style.bold("Plan: ")
+                + PlanSummary.shown(plan, types, detail).plannedText() + ".\n";
     }
 
     /** Returns the sentence that sums up a plan. */
-    public static String sentence(Plan plan) {
+    public static String sentence(Plan plan, ResourceTypes types, PlanDetail detail) {
         if (plan.isEmpty()) {
             return withoutActions(plan.omissions());
         }
         return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
                 ? REFRESH_ONLY
-                : "Plan: " + PlanSummary.of(plan).plannedText() + ".";
+                : "Plan: " + PlanSummary.shown(plan, types, detail).plannedText() + ".";
     }
 
     /** The sentence has no name in it, because Markdown shows it unescaped. */

@@ -3,8 +3,8 @@ package io.skep.cli.view.plan.summary;
 /** The level of detail in which a plan is rendered. */
 public enum PlanDetail {
     /**
-     * Every change with its attributes, but identical changes to many hosts only once. As text, what is created is
-     * shown as the user wrote it, and what is destroyed by the values that identify it.
+     * The changes of what the user wrote, and identical ones only once. As text, what is created is shown as the user wrote it, and
+     * what is destroyed by the values that identify it.
      */
     SHORT,
     /** Every change with its attributes. */

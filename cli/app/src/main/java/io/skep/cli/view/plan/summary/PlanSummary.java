@@ -1,7 +1,9 @@
 package io.skep.cli.view.plan.summary;
 
+import io.skep.cli.view.brief.ShownChanges;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import java.util.List;
 
@@ -13,7 +15,16 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
 
     /** Counts the changes and imports of a plan. */
     public static PlanSummary of(Plan plan) {
-        PlanSummary changes = of(plan.changes(), plan.omissions());
+        return of(plan, plan.changes());
+    }
+
+    /** Counts what a view shows. The default view counts the blocks that the user wrote, and the others count every resource. */
+    public static PlanSummary shown(Plan plan, ResourceTypes types, PlanDetail detail) {
+        return of(plan, detail == PlanDetail.SHORT ? new ShownChanges(plan, types).counted() : plan.changes());
+    }
+
+    private static PlanSummary of(Plan plan, List<Change> counted) {
+        PlanSummary changes = of(counted, plan.omissions());
         return new PlanSummary(
                 changes.add(),
                 changes.change(),

@@ -3,6 +3,7 @@ package io.skep.cli.view.plan.summary;
 import io.skep.cli.impact.HostReboot;
 import io.skep.cli.impact.InterruptedUnit;
 import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.view.brief.AddressList;
 import io.skep.cli.view.plan.summary.ImpactView.Item;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
@@ -58,8 +59,8 @@ record RestartImpactView(PlanImpact impact) {
             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(unit.host());
         }
         List<Item> items = new ArrayList<>();
-        groups.forEach((group, hosts) -> AddressList.lines(hosts)
-                .forEach(line -> items.add(new Item(line + ": " + group.cause(), group.note()))));
+        groups.forEach(
+                (group, hosts) -> items.add(new Item(AddressList.text(hosts) + ": " + group.cause(), group.note())));
         return items;
     }
 
@@ -92,7 +93,7 @@ record RestartImpactView(PlanImpact impact) {
         List<Item> items = new ArrayList<>();
         groups.forEach((group, members) -> {
             String because = group.cause().isEmpty() ? "" : ": because of " + group.cause();
-            AddressList.lines(members).forEach(line -> items.add(new Item(line + because, group.note())));
+            items.add(new Item(AddressList.text(members) + because, group.note()));
         });
         return items;
     }

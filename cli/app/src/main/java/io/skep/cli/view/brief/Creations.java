@@ -1,4 +1,4 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceTypes;
@@ -6,27 +6,20 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * The short view of what a plan creates. It shows the blocks as the user wrote them, instead of every resource with
  * every default. For example, a host with its engine, node and firewall is one entry.
  *
  * <p>Only creations are shortened like this, so the view cannot hide a change to something that exists.
- *
- * @param derived the number of resources that are left out, because skep derives them or a shipped module declares them
- * @param parts the counts of the resources that are shown as nested blocks, such as "3 engines"
  */
-public record Creations(List<Creation> shown, int derived, List<String> parts) {
+public final class Creations {
 
     /**
      * The resources that come from nested blocks: for the kind of the outer block, the nested block's name by its
@@ -35,6 +28,8 @@ public record Creations(List<Creation> shown, int derived, List<String> parts) {
     private static final Map<String, Map<String, String>> PARTS = Map.of(
             Kinds.HOST, Map.of(Kinds.ENGINE, "engine", Kinds.NODE, "swarm", Kinds.FIREWALL, "firewall"),
             Kinds.VOLUME, Map.of(Kinds.BACKUP, "backup"));
+
+    private Creations() {}
 
     /** Returns whether a change is shown here. Only a provider knows which values of its resource are defaults. */
     public static boolean covers(Change change) {
@@ -52,47 +47,29 @@ public record Creations(List<Creation> shown, int derived, List<String> parts) {
                         && HostOutputs.of(create.after()).isGeneric());
     }
 
-    public static Creations of(Plan plan, ResourceTypes types) {
+    /** Returns the entries for the creations among the changes. */
+    public static List<Creation> of(Plan plan, List<Change> changes, ResourceTypes types) {
         SequencedMap<Address, Change.Create> remaining = new LinkedHashMap<>();
-        types.byHeading(plan.changes().stream().filter(Creations::covers).toList()).values().stream()
+        types.byHeading(changes.stream().filter(Creations::covers).toList()).values().stream()
                 .flatMap(List::stream)
                 .forEach(change -> remaining.put(change.address(), (Change.Create) change));
-        int all = remaining.size();
-        List<Creation> modules = NewModules.take(plan, remaining);
+        List<Creation> modules = NewModules.take(plan, changes, remaining);
+
         WrittenValues written = new WrittenValues(types);
-        Predicate<Change.Create> isDerived = create -> DerivedResources.includes(create, written);
-        // Derived resources are hidden, unless the plan would then show nothing at all.
-        boolean onlyDerived = modules.isEmpty() && remaining.values().stream().allMatch(isDerived);
-        if (!onlyDerived) {
-            remaining.values().removeIf(isDerived);
-        }
-        int derived = all - remaining.size();
-        List<String> parts = countParts(remaining.keySet());
+        EnvSummary variables = new EnvSummary();
         List<NewBlock> blocks = new ArrayList<>();
         while (!remaining.isEmpty()) {
-            blocks.add(ConfigSummary.of(takeBlock(remaining, written)));
+            blocks.add(variables.of(ConfigSummary.of(takeBlock(remaining, written))));
         }
         List<Creation> shown = new ArrayList<>(LikeBlocks.merge(blocks, types));
         shown.addAll(modules);
-        return new Creations(shown, derived, parts);
-    }
-
-    private static List<String> countParts(Set<Address> created) {
-        Map<String, Integer> counts = new TreeMap<>();
-        for (Address outer : created) {
-            PARTS.getOrDefault(outer.kind(), Map.of()).keySet().stream()
-                    .filter(kind -> created.contains(outer.as(kind)))
-                    .forEach(kind -> counts.merge(kind, 1, Integer::sum));
-        }
-        return counts.entrySet().stream()
-                .map(count -> Wording.count(count.getValue(), count.getKey()))
-                .toList();
+        return shown;
     }
 
     /** Removes the first creation and its parts, which follow it in the order of dependencies. */
     private static NewBlock takeBlock(SequencedMap<Address, Change.Create> remaining, WrittenValues written) {
         Change.Create main = remaining.pollFirstEntry().getValue();
-        Entries values = written.of(main);
+        Entries values = written.of(main.address(), main.after());
         List<String> existing =
                 new ArrayList<>(isHalfMade(main) ? List.of(main.address().kind()) : List.of());
         for (Map.Entry<String, String> nested :

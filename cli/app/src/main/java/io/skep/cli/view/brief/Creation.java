@@ -1,4 +1,4 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;

@@ -1,10 +1,9 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 
 /** Replaces the content of a new config with its size, unless it is short. A few files would fill the plan. */
 final class ConfigSummary {
@@ -20,19 +19,12 @@ final class ConfigSummary {
         if (block.values().get("value") instanceof Value.Text(String text)
                 && (text.lines().count() > MAX_LINES || text.length() > MAX_CHARACTERS)) {
             String size = Wording.bytes(text.getBytes(StandardCharsets.UTF_8).length);
-            return without(block, "value", Wording.count(text.lines().count(), "line") + ", " + size);
+            return block.summarizing("value", Wording.count(text.lines().count(), "line") + ", " + size);
         }
         if (block.values().get("base64") instanceof Value.Text(String encoded)) {
             long size = encoded.replace("=", "").length() * 3L / 4;
-            return without(block, "base64", Wording.bytes(size) + " of binary data");
+            return block.summarizing("base64", Wording.bytes(size) + " of binary data");
         }
         return block;
-    }
-
-    private static NewBlock without(NewBlock block, String attribute, String summary) {
-        return new NewBlock(
-                block.address(),
-                Stream.concat(block.notes().stream(), Stream.of(summary)).toList(),
-                block.values().with(attribute, Value.NOTHING));
     }
 }

@@ -1,4 +1,4 @@
-package io.skep.cli.view.plan.summary;
+package io.skep.cli.view.brief;
 
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.resource.Address;
@@ -12,12 +12,10 @@ import java.util.TreeMap;
 /** Lists many addresses compactly and without leaving any out: {@code host.db["a", "b"], host.web[0..19]}. */
 public final class AddressList {
 
-    private static final int WIDTH = 100;
-
     private AddressList() {}
 
-    /** Returns the list as lines of about 100 characters. */
-    public static List<String> lines(List<Address> addresses) {
+    /** Returns the list on one line, with its control characters escaped. */
+    public static String text(List<Address> addresses) {
         SortedMap<Address, List<String>> keysByBlock = new TreeMap<>();
         addresses.stream().sorted().forEach(address -> {
             List<String> keys = keysByBlock.computeIfAbsent(address.block(), _ -> new ArrayList<>());
@@ -35,22 +33,7 @@ public final class AddressList {
                         (index == 0 ? block + "[" : "") + ranges.get(index) + (index == ranges.size() - 1 ? "]" : ""));
             }
         });
-        return wrap(words);
-    }
-
-    /** Joins words with commas into lines of about 100 characters, and escapes their control characters. */
-    static List<String> wrap(List<String> words) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder();
-        for (String word : words) {
-            if (!line.isEmpty() && line.length() + word.length() > WIDTH) {
-                lines.add(line + ",");
-                line.setLength(0);
-            }
-            line.append(line.isEmpty() ? "" : ", ").append(ControlCharacters.escapeName(word));
-        }
-        lines.add(line.toString());
-        return lines;
+        return ControlCharacters.escapeName(String.join(", ", words));
     }
 
     private static List<String> ranges(List<String> keys) {

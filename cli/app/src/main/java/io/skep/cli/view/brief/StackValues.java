@@ -1,7 +1,7 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
-import io.skep.plans.core.model.Change;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -28,12 +28,11 @@ final class StackValues {
 
     private StackValues() {}
 
-    /** Returns whether this is a stack's implicit default network, with no settings of its own. */
-    static boolean isPlainDefaultNetwork(Change.Create create, Entries written) {
-        return written.entries().isEmpty()
-                && stackOf(create.after())
-                        .filter(stack ->
-                                (stack + "_default").equals(create.address().dashedName()))
+    /** Returns whether this is a stack's default network. */
+    static boolean isDefaultNetwork(Address address, Entries values) {
+        return address.is(Kinds.NETWORK)
+                && stackOf(values)
+                        .filter(stack -> (stack + "_default").equals(address.dashedName()))
                         .isPresent();
     }
 
@@ -51,7 +50,10 @@ final class StackValues {
         Value networks =
                 OpaqueValues.mapElements(service.get(NETWORK), network -> shortNetwork(network, stack.get(), ownName));
         boolean isOnlyOnDefault = networks.equals(Values.texts(List.of(stack.get() + "_default")));
-        return withoutStackLabels(withoutLabels(AdaptDefaults.hiddenIn(service)), "container_labels")
+        return withoutStackLabels(withoutLabels(AdaptDefaults.hiddenIn(service, ownName)), "container_labels")
+                // These settings only govern later releases, whose plans say what they mean.
+                .with("update", Value.NOTHING)
+                .with("rollback", Value.NOTHING)
                 .with(NETWORK, isOnlyOnDefault ? Value.NOTHING : networks)
                 .with("mount", OpaqueValues.mapElements(service.get("mount"), StackValues::shortMount))
                 .with("port", OpaqueValues.mapElements(service.get("port"), StackValues::shortPort));

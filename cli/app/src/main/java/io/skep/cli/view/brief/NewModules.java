@@ -1,4 +1,4 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
@@ -27,10 +27,10 @@ final class NewModules {
     private NewModules() {}
 
     /** Returns the new modules, and removes their resources from {@code creations}. */
-    static List<Creation> take(Plan plan, Map<Address, Change.Create> creations) {
+    static List<Creation> take(Plan plan, List<Change> changes, Map<Address, Change.Create> creations) {
         List<Creation> modules = new ArrayList<>();
         plan.metadata().moduleInputs().forEach((path, inputs) -> {
-            List<Address> members = plan.changes().stream()
+            List<Address> members = changes.stream()
                     .filter(change -> !takesOverSetting(change))
                     .map(Change::address)
                     .filter(address -> address.isInModule(path))
@@ -45,7 +45,7 @@ final class NewModules {
     }
 
     /** A host may already have a part of a new module, such as one of its packages. That is shown as an update. */
-    private static boolean takesOverSetting(Change change) {
+    static boolean takesOverSetting(Change change) {
         return change instanceof Change.Update update
                 && update.differences().stream()
                         .anyMatch(difference -> difference.path().equals("managed"));

@@ -1,4 +1,4 @@
-package io.skep.cli.view.creation;
+package io.skep.cli.view.brief;
 
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.model.Change;
@@ -45,16 +45,14 @@ record WrittenValues(ResourceTypes types) {
     private static final Entries GENERIC_DEFAULTS =
             Entries.of(Map.of("port", Values.number(22), "user", Values.text("root")));
 
-    Entries of(Change.Create create) {
-        Address address = create.address();
-        TreeMap<String, Value> declared = new TreeMap<>(create.after().entries());
+    Entries of(Address address, Entries all) {
+        TreeMap<String, Value> declared = new TreeMap<>(all.entries());
         declared.keySet().removeAll(DERIVED.getOrDefault(address.kind(), Set.of()));
         Entries values =
                 withoutDefaults(new Entries(declared), types.of(address).schema());
         return switch (address.kind()) {
             case Kinds.HOST -> ofHost(address, values);
-            case Kinds.NODE ->
-                withoutHostLabel(values).with("role", create.after().get("role"));
+            case Kinds.NODE -> withoutHostLabel(values).with("role", all.get("role"));
             case Kinds.SERVICE -> StackValues.ofService(address, withHost(withoutVolumeConstraints(values)));
             case Kinds.VOLUME, Kinds.BACKUP -> withHostLabel(values);
             default -> StackValues.withoutLabels(values);
@@ -63,7 +61,7 @@ record WrittenValues(ResourceTypes types) {
 
     /** Returns the values of a nested block, without those that repeat the enclosing one. */
     Entries ofPart(Change.Create part) {
-        Entries values = of(part);
+        Entries values = of(part.address(), part.after());
         return part.address().is(Kinds.BACKUP)
                 ? values.with(Kinds.HOST, Value.NOTHING).with(Kinds.VOLUME, Value.NOTHING)
                 : values;
@@ -93,14 +91,14 @@ record WrittenValues(ResourceTypes types) {
                 repeatedBlocks, item -> item instanceof Entries fields ? withoutDefaults(fields, schema) : item);
     }
 
-    private static boolean isSize(Schema schema, String name) {
+    static boolean isSize(Schema schema, String name) {
         return schema.attribute(name)
                 .filter(attribute -> attribute.type() instanceof Type.Size)
                 .isPresent();
     }
 
     /** Returns a number of bytes with the largest unit that gives it exactly, such as {@code "512m"}. */
-    private static Value withUnit(Value size) {
+    static Value withUnit(Value size) {
         if (!(size instanceof Value.Numeric bytes) || bytes.number().signum() <= 0) {
             return size;
         }

@@ -1,0 +1,152 @@
+package io.skep.cli.view.plan.summary;
+
+import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.impact.ServiceOutlook;
+import io.skep.cli.impact.ShippedResources;
+import io.skep.cli.view.plan.summary.ImpactView.Item;
+import io.skep.cli.view.plan.summary.ImpactView.Topic;
+import io.skep.plans.core.plan.PlanIndex;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.document.Durations;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.impact.ServiceFate;
+import io.skep.swarm.impact.ServiceFate.Availability;
+import io.skep.swarm.impact.ServiceImpact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Says which services keep serving, and which will be down and while what. Every service has the name that Docker gives it. */
+final class ServiceImpactView {
+
+    private final List<ServiceOutlook> outlooks;
+    private final PlanIndex index;
+    private final boolean full;
+
+    /** What the services of one line have in common. Only {@code during} may hold the user's text. */
+    private record Story(String during, String note) {}
+
+    ServiceImpactView(PlanImpact impact, PlanIndex index, PlanDetail detail) {
+        this.index = index;
+        this.full = detail == PlanDetail.FULL;
+        ShippedResources modules = new ShippedResources(index);
+        List<ServiceOutlook> own = impact.outlooks().stream()
+                .filter(outlook -> !modules.isHelper(outlook.service().service()))
+                .toList();
+        this.outlooks = full || own.isEmpty() ? impact.outlooks() : own;
+    }
+
+    /** Returns the topics from the best news to the worst, which then stands nearest to the question. */
+    List<Topic> topics() {
+        return List.of(
+                Topic.plain("Jobs and idle services", items(Availability.NOT_SERVING)),
+                Topic.plain("Will keep serving", items(Availability.SERVING)),
+                Topic.warning("May be down", items(Availability.MAY_BE_DOWN)),
+                Topic.warning("WILL BE DOWN", items(Availability.DOWN)),
+                Topic.warning("Will be stopped and removed", items(Availability.REMOVED)));
+    }
+
+    /** A service stands under its worst fate, with a line for each outage that it has. */
+    private List<Item> items(Availability availability) {
+        Map<Story, List<String>> names = new LinkedHashMap<>();
+        for (ServiceOutlook outlook : outlooks) {
+            if (outlook.availability() == availability) {
+                stories(outlook)
+                        .forEach(story -> names.computeIfAbsent(story, _ -> new ArrayList<>())
+                                .add(ObjectNames.dockerName(outlook.service().service())));
+            }
+        }
+        List<Item> items = new ArrayList<>();
+        names.forEach(
+                (story, services) -> items.add(new Item(String.join(", ", services) + story.during(), story.note())));
+        return items;
+    }
+
+    private List<Story> stories(ServiceOutlook outlook) {
+        ServiceImpact service = outlook.service();
+        return outlook.fates().stream()
+                .filter(fate -> fate.availability() == outlook.availability())
+                .map(fate -> new Story(during(fate, service), note(fate, service)))
+                .toList();
+    }
+
+    private String during(ServiceFate fate, ServiceImpact service) {
+        if (fate != ServiceFate.WAITS_FOR_VOLUME && fate != ServiceFate.WAITS_FOR_NODE) {
+            return "";
+        }
+        List<Address> hosts = service.serving().interruptedOn();
+        return ", while " + HostList.of(hosts, index) + (hosts.size() == 1 ? " is" : " are") + " out of service";
+    }
+
+    private String note(ServiceFate fate, ServiceImpact service) {
+        String note = describe(fate, service);
+        if (service.managed()) {
+            return note;
+        }
+        return (note.isEmpty() ? "" : note + "; ") + "not managed by skep";
+    }
+
+    private String describe(ServiceFate fate, ServiceImpact service) {
+        return switch (fate) {
+            case IDLE -> "not running now";
+            case JOB_RUNS -> "will run";
+            case JOB_INTERRUPTED -> "a run in progress may be stopped";
+            case STARTS_FIRST -> rollingUpdate(service) + "; new tasks start first";
+            case ROLLS -> rollingUpdate(service) + "; with fewer tasks meanwhile";
+            case MOVES -> "started on another node before its own is drained";
+            case SERVES_ELSEWHERE -> "from its other nodes";
+            case SCALED_DOWN -> "with fewer replicas";
+            case MAY_MOVE_WITH_GAP -> "briefly, if it has to move to another node";
+            case UNKNOWN -> "its tasks may restart or stop";
+            case STOPS_FIRST -> "briefly: its " + rollingUpdate(service) + " stops old tasks first";
+            case MOVES_WITH_GAP -> "briefly, until it has started on another node";
+            case RECREATED -> "until it has been created again";
+            case PAUSED -> "while its volume is moved, restored or replaced";
+            case DETACHED -> "while its cluster volume is drained";
+            case WAITS_FOR_VOLUME -> "its volume is there";
+            case WAITS_FOR_NODE -> "no other node can run it";
+            case LOSES_NODES -> "until there is a node that can run it";
+            case SCALED_TO_ZERO -> "scaled to 0 replicas";
+            case REMOVED -> "";
+        };
+    }
+
+    private String rollingUpdate(ServiceImpact service) {
+        String updates = service.rollouts() > 1 ? service.rollouts() + " rolling updates" : "rolling update";
+        return full && !service.attributes().isEmpty()
+                ? updates + " of " + String.join(", ", service.attributes())
+                : updates;
+    }
+
+    /** Lists the services whose long grace period a step waits for, or may cut short. */
+    List<Item> gracePeriods(boolean cutShort) {
+        Map<Duration, List<Address>> byLength = new TreeMap<>(Comparator.reverseOrder());
+        for (ServiceOutlook outlook : outlooks) {
+            outlook.service()
+                    .gracePeriod()
+                    .filter(period -> period.cutShort() == cutShort)
+                    .ifPresent(period -> byLength.computeIfAbsent(period.length(), _ -> new ArrayList<>())
+                            .add(outlook.service().service()));
+        }
+        List<Item> items = new ArrayList<>();
+        byLength.forEach((length, services) -> {
+            String period = Durations.format(length.toNanos());
+            String note = cutShort
+                    ? "stop_grace_period is " + period
+                    : "up to " + period + " each time, their stop_grace_period";
+            items.addAll(named(services, note));
+        });
+        return items;
+    }
+
+    /** Returns one item that names the services, or none if there are none. */
+    static List<Item> named(List<Address> services, String note) {
+        String names = services.stream().map(ObjectNames::dockerName).collect(Collectors.joining(", "));
+        return services.isEmpty() ? List.of() : List.of(new Item(names, note));
+    }
+}
