@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -218,23 +219,27 @@ class ServiceKeysTest {
         assertThat(classified).containsExactlyElementsOf(schemaKeys);
     }
 
-    @Test
-    void the_table_of_differences_has_every_key_of_the_schema() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"compose-adapt.md", "compose-without-adapt.md"})
+    void the_tables_of_differences_have_every_key_of_the_schema(String dialect) throws IOException {
         Set<String> schemaKeys = new TreeSet<>(schema().path("properties").propertyNames());
         schemaKeys.addAll(schema().at("/definitions/service/properties").propertyNames());
-        Pattern quotedKey = Pattern.compile("`([a-z_]+)`");
 
-        List<String> listed =
-                Files.readAllLines(Path.of(System.getProperty("skep.home"), "docs/reference/compose.md")).stream()
-                        .dropWhile(line -> !line.startsWith("| Key | In a swarm |"))
-                        .takeWhile(line -> line.startsWith("|"))
-                        .flatMap(row -> quotedKey
-                                .matcher(row.substring(0, row.indexOf('|', 1)))
-                                .results())
-                        .map(key -> key.group(1))
-                        .toList();
+        Set<String> listed = new TreeSet<>(keysInTableOf("compose.md"));
+        listed.addAll(keysInTableOf(dialect));
 
         assertThat(listed).containsAll(schemaKeys);
+    }
+
+    private static List<String> keysInTableOf(String page) throws IOException {
+        Pattern quotedKey = Pattern.compile("`([a-z_]+)`");
+        return Files.readAllLines(Path.of(System.getProperty("skep.home"), "docs/reference", page)).stream()
+                .dropWhile(line -> !line.startsWith("| Key | In a swarm |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(row ->
+                        quotedKey.matcher(row.substring(0, row.indexOf('|', 1))).results())
+                .map(key -> key.group(1))
+                .toList();
     }
 
     @Test

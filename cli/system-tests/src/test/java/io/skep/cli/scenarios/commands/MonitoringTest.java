@@ -149,13 +149,13 @@ class MonitoringTest extends FleetFixture {
     }
 
     @Test
-    void the_rules_and_the_guide_name_the_metrics_that_skep_prints() throws IOException {
+    void the_rules_and_the_reference_name_the_metrics_that_skep_prints() throws IOException {
         apply();
         causeDrift();
         Set<String> printed = metricNames(metrics());
 
         assertThat(printed).containsAll(metricNames(Files.readString(RULES)));
-        assertThat(metricNames(Files.readString(HOME.resolve("docs/guides/monitoring.md"))))
+        assertThat(metricNames(Files.readString(HOME.resolve("docs/reference/metrics.md"))))
                 .isEqualTo(printed);
     }
 
