@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Reads the last lines that a task printed. */
 public final class TaskOutput {
-    private static final int MAX_LINES = 20;
+    private static final int MAX_LINES = 12;
     private static final int MAX_LINE_LENGTH = 500;
 
     /**

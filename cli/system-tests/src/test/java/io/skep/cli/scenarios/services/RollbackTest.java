@@ -109,6 +109,25 @@ class RollbackTest extends FleetFixture {
     }
 
     @Test
+    void a_hold_outlasts_scaling_and_changes_of_other_services() throws IOException {
+        editCompose("worker:1", "worker:2");
+        apply();
+        rollBack();
+
+        editCompose("image: worker:2", "image: worker:2\n    deploy: { replicas: 3 }");
+        editCompose("db:1", "db:2");
+        editCompose("services:", "services:\n  admin:\n    image: admin:1");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).contains("release-held", "docker service scale");
+        assertThat(images("worker", "db", "admin")).containsExactly("worker:1", "db:2", "admin:1");
+        assertThat(apply()).contains("release-held", "No changes");
+
+        editCompose("worker:2", "worker:3");
+        assertThat(apply()).contains("it was rolled back, and now gets the topology's version");
+        assertThat(images("worker", "db")).containsExactly("worker:3", "db:2");
+        assertThat(service("worker").replicas()).contains(3L);
+    }
+
+    @Test
     void a_release_that_converged_goes_back_with_its_variables_and_can_be_released_again() throws IOException {
         editCompose("\"off\"", "\"on\"");
         apply();
@@ -130,7 +149,7 @@ class RollbackTest extends FleetFixture {
         String tasks = swarm().objects("tasks").toString();
 
         write("compose.yaml", COMPOSE);
-        assertThat(apply()).doesNotContain("may restart");
+        assertThat(apply()).contains("no service restarts");
 
         assertThat(swarm().objects("tasks")).hasToString(tasks);
         assertThat(status()).doesNotContain("rolled back");
