@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param withoutNode whether it is a global service for which no node is eligible, so that it has not even a pending task
  * @param ranOnce whether it is not a job, but a command that has succeeded and needs no further task
  * @param pullError which node cannot pull the image and what the registry has answered, or an empty string
+ * @param runningImages the images of the running tasks, which differ from {@code image} during or after a failed update
+ * @param awaitedNodes the only nodes that could run it, by ID, if none of them accepts tasks; otherwise empty
  */
 public record ServiceStatus(
         String name,
@@ -36,7 +38,9 @@ public record ServiceStatus(
         boolean withoutNode,
         boolean ranOnce,
         Optional<Schedule> schedule,
-        String pullError) {
+        String pullError,
+        List<String> runningImages,
+        List<String> awaitedNodes) {
 
     /**
      * The status of a scheduled job.
@@ -49,6 +53,15 @@ public record ServiceStatus(
     /** Returns whether the service has at least the desired number of tasks. */
     public boolean hasAllTasks() {
         return running >= desired;
+    }
+
+    public boolean isJob() {
+        return mode.endsWith("job");
+    }
+
+    /** Returns whether it should be running, and has no running task. */
+    public boolean isDown() {
+        return !isJob() && running == 0 && (desired > 0 || withoutNode);
     }
 
     /** Computes the status from all tasks of the service, including its history. */
@@ -85,7 +98,22 @@ public record ServiceStatus(
                         && nodes.stream().noneMatch(Placement.of(service)::isEligible),
                 ranOnce,
                 ScheduledJob.of(service, tasks).map(job -> new Schedule(job, job.next(now), job.missed(now))),
-                pullError);
+                pullError,
+                tasks.stream()
+                        .filter(SwarmTask::runsAsDesired)
+                        .map(task -> task.template().image())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                awaitedNodes(Placement.of(service), nodes));
+    }
+
+    private static List<String> awaitedNodes(Placement placement, List<NodeView> nodes) {
+        List<NodeView> suitable =
+                nodes.stream().filter(node -> placement.capacityOf(node) > 0).toList();
+        return suitable.stream().anyMatch(Placement::isSchedulable)
+                ? List.of()
+                : suitable.stream().map(NodeView::id).toList();
     }
 
     /** A command may end long after the apply, and then keeps its replica. */

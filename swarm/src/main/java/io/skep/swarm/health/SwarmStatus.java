@@ -34,6 +34,13 @@ public record SwarmStatus(
         oneOffs = List.copyOf(oneOffs);
     }
 
+    /** Returns the nodes that a service is down for, because only they could run it. */
+    public List<NodeStatus> nodesAwaitedBy(ServiceStatus service) {
+        return nodes.stream()
+                .filter(node -> service.isDown() && service.awaitedNodes().contains(node.id()))
+                .toList();
+    }
+
     /** Returns the number of managers. */
     public long managerCount() {
         return nodes.stream().filter(NodeStatus::manager).count();

@@ -2,6 +2,7 @@ package io.skep.swarm.image;
 
 import io.skep.plans.image.BuiltImages;
 import io.skep.swarm.engineapi.ApiPath;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +42,21 @@ public record ImageName(String text) {
     public ImageName withoutDigest() {
         int at = text.indexOf('@');
         return at < 0 ? this : new ImageName(text.substring(0, at));
+    }
+
+    /**
+     * Returns references as a reader needs them. A digest is left out if the tag tells the images apart, and is otherwise
+     * cut to the twelve digits that Docker shows.
+     */
+    public static List<String> brief(List<String> references) {
+        List<ImageName> images = references.stream().map(ImageName::new).toList();
+        boolean tagsDiffer =
+                images.stream().map(ImageName::withoutDigest).distinct().count() == images.size();
+        return images.stream()
+                .map(image -> tagsDiffer && !image.withoutDigest().text.equals(image.repository())
+                        ? image.withoutDigest().text
+                        : image.text.replaceFirst("(@\\w+:\\p{XDigit}{12})\\p{XDigit}+$", "$1"))
+                .toList();
     }
 
     /** Returns the reference with the given digest, replacing any existing one. */

@@ -50,7 +50,7 @@ public final class OutputOptions {
         return progress.equals("plain");
     }
 
-    PlanDetail planDetail() {
+    public PlanDetail planDetail() {
         return view.planDetail();
     }
 

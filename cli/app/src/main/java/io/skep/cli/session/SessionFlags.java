@@ -3,7 +3,6 @@ package io.skep.cli.session;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,6 +22,8 @@ public enum SessionFlags {
     IMPACT("--strict", "--full"),
     /** It shows a plan that changes resources. */
     PLAN_VIEW("--strict", "--full", "--concise", "--tree", "--summary", "--prices"),
+    /** It shows the cluster, briefly or in full. */
+    STATUS_VIEW("--full"),
     /** The user shapes its plan, even if that plan only destroys. */
     PLANNING(
             "--target",
@@ -58,17 +59,32 @@ public enum SessionFlags {
                         .filter(option -> !ALWAYS.contains(option.longestName()))
                         .filter(option -> !used.contains(option.longestName()))
                         .forEach(option -> hide(spec, option));
+                if (groupsOf(spec).contains(STATUS_VIEW)) {
+                    describe(
+                            spec,
+                            spec.findOption("--full"),
+                            "Also show nodes, subnets, certificates and helper services, and each problem on its own.");
+                }
             }
         }
         command.getSubcommands().values().forEach(SessionFlags::hideUnused);
     }
 
     private static Set<String> usedBy(CommandSpec command) {
+        return groupsOf(command).stream().flatMap(group -> group.names.stream()).collect(Collectors.toSet());
+    }
+
+    private static List<SessionFlags> groupsOf(CommandSpec command) {
         UsesFlags uses = command.userObject().getClass().getAnnotation(UsesFlags.class);
         if (uses == null) {
             throw new IllegalStateException(command.qualifiedName() + " has SessionOptions, so it needs @UsesFlags");
         }
-        return Stream.of(uses.value()).flatMap(group -> group.names.stream()).collect(Collectors.toSet());
+        return List.of(uses.value());
+    }
+
+    private static void describe(CommandSpec command, OptionSpec option, String description) {
+        command.remove(option);
+        command.addOption(option.toBuilder().description(description).build());
     }
 
     /** An option is immutable, so a hidden copy that sets the same field takes its place. */

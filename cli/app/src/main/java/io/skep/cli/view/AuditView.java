@@ -2,6 +2,7 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.provision.audit.CisBenchmark;
 import io.skep.provision.audit.ControlStatus;
 import io.skep.provision.audit.HostAudit;
@@ -41,7 +42,7 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
     }
 
     /** Returns a table for each host, each followed by its totals. */
-    public String text() {
+    public String text(TextWidth width) {
         if (hosts.isEmpty()) {
             return "Nothing to audit. No host in this topology has been created yet.";
         }
@@ -49,8 +50,11 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
                 .map(hostResult -> hostResult
                         .audit()
                         .map(audit -> renderTable(audit) + hostResult.displayName() + ": " + formatTotals(audit) + "\n")
-                        .orElse("Error: " + hostResult.displayName() + " is unreachable: " + hostResult.reason()
-                                + ".\n"))
+                        .orElse(width.wrapLine(
+                                        "Error: " + hostResult.displayName() + " is unreachable: " + hostResult.reason()
+                                                + ".",
+                                        "  ")
+                                + "\n"))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }

@@ -81,8 +81,8 @@ public record DoctorView(
         ports.forEach(
                 port -> renderMatrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         text.append(new LatencyView(latencies).text());
-        knownFaults.forEach(
-                fault -> text.append("\nKnown fault: ").append(fault).append('\n'));
+        knownFaults.forEach(fault ->
+                text.append('\n').append(problems.wrap("Known fault: " + fault)).append('\n'));
         return text + "\n" + problems.text("No problems found.");
     }
 

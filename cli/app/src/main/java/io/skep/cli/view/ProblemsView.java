@@ -1,14 +1,19 @@
 package io.skep.cli.view;
 
 import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.HostHealth;
+import io.skep.cli.health.RootCauses;
 import io.skep.cli.health.RunningOperation;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.message.HostMessages;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.resource.Address;
 import io.skep.provision.problem.Problem;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,11 +24,30 @@ import java.util.stream.Collectors;
  *
  * @param operation the operation that another process is running
  * @param invocation the command prefix that runs skep in the same directory
+ * @param hosts the hosts whose resources' problems are told once if they are alike
  */
-public record ProblemsView(List<Problem> problems, Optional<RunningOperation> operation, String invocation) {
+public record ProblemsView(
+        List<Problem> problems,
+        Optional<RunningOperation> operation,
+        String invocation,
+        TextWidth width,
+        List<Address> hosts) {
 
-    public static ProblemsView of(ClusterHealth health, String invocation) {
-        return new ProblemsView(health.problems(), health.operation(), invocation);
+    /** Returns a view of every problem, errors first. */
+    public static ProblemsView of(ClusterHealth health, String invocation, TextWidth width) {
+        return new ProblemsView(health.problems(), health.operation(), invocation, width, List.of());
+    }
+
+    /** Returns a view that tells each cause once. The errors come last, where they stay on the screen. */
+    public static ProblemsView brief(ClusterHealth health, String invocation, TextWidth width) {
+        return new ProblemsView(
+                RootCauses.of(health).stream()
+                        .sorted(Comparator.comparing(Problem::isError))
+                        .toList(),
+                health.operation(),
+                invocation,
+                width,
+                health.hosts().stream().map(HostHealth::address).toList());
     }
 
     /**
@@ -34,31 +58,54 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
      */
     String text(String ifNone) {
         List<String> paragraphs = new ArrayList<>();
-        operation.ifPresent(running -> paragraphs.add("Running now: " + running.name() + ", by " + running.who()
+        operation.ifPresent(running -> paragraphs.add(wrap("Running now: " + running.name() + ", by " + running.who()
                 + ", since " + running.since().truncatedTo(ChronoUnit.SECONDS) + "."
-                + (running.changing() ? " Drift is not checked until it ends." : "")));
+                + (running.changing() ? " Drift is not checked until it ends." : ""))));
         List<NextStep> previous = List.of();
         for (HostMessages.HostGroup<Problem> group :
-                HostMessages.forProblems(problems).group(problems, ProblemsView::groupingText)) {
+                HostMessages.forProblems(problems, hosts).group(problems, this::groupingText)) {
             Problem problem = group.first();
             String steps = problem.nextSteps().size() > 1 && problem.nextSteps().equals(previous)
                     ? "Next steps: as above."
-                    : NextStepFormat.block(problem.nextSteps(), invocation);
-            paragraphs.add(
-                    (problem.isError() ? "Error: " : "Warning: ") + problem.sentence() + group.otherHostsAfter("\n  ")
-                            + "\n" + String.join("\n", problem.effects()).indent(2)
-                            + steps.indent(2).stripTrailing());
+                    : NextStepFormat.block(problem.nextSteps(), invocation, width.indentedBy(2));
+            paragraphs.add(wrap((problem.isError() ? "Error: " : "Warning: ") + problem.sentence()
+                            + group.otherHostsAfter("\n  ") + "\n"
+                            + String.join("\n", problem.effects()).indent(2))
+                    + "\n"
+                    + steps.indent(2).stripTrailing());
             previous = problem.nextSteps();
         }
         if (problems.isEmpty() && operation.filter(RunningOperation::changing).isEmpty()) {
-            paragraphs.add(ifNone);
+            paragraphs.add(wrap(ifNone));
         }
         return String.join("\n\n", paragraphs);
     }
 
-    /** Problems with effects have next steps of their own, so they are never shown as one. */
-    private static String groupingText(Problem problem) {
-        return problem.effects().isEmpty() ? problem.sentence() : "";
+    /** Wraps each line of prose between words. */
+    String wrap(String prose) {
+        return prose.lines().map(line -> width.wrapLine(line, "  ")).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the text by which problems are alike but for their host. An empty text is like no other. */
+    private String groupingText(Problem problem) {
+        if (!problem.effects().isEmpty()) {
+            // Such a problem has next steps of its own.
+            return "";
+        } else if (!problem.host().isEmpty()) {
+            return problem.sentence();
+        }
+        String text = problem.sentence() + problem.nextSteps();
+        return switch (problem.subject().kind()) {
+            case SERVICE, VOLUME, NETWORK -> "";
+            case RESOURCE -> {
+                // A host's own resource, such as firewall.a, stands for the host.
+                Address address = Address.parse(problem.subject().name());
+                yield hosts.contains(address.host())
+                        ? text.replace(address.toString(), address.kind() + " " + address.label())
+                        : text;
+            }
+            default -> text;
+        };
     }
 
     /** Returns one line for each problem, with its remedy. */

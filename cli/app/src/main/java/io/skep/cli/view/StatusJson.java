@@ -117,6 +117,7 @@ public final class StatusJson {
                                 .with("update", service.updateState())
                                 .with("image", service.image())
                                 .with("recent_failures", service.failures().count())
+                                .with("start_error", service.startError())
                                 .with("schedule", service.schedule().map(StatusJson::scheduleJson)))
                 .withEach(
                         "subnets",

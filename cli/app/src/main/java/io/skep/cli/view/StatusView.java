@@ -3,7 +3,10 @@ package io.skep.cli.view;
 import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.HostCondition;
 import io.skep.cli.health.HostHealth;
+import io.skep.cli.health.ServiceCondition;
+import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.cli.terminal.Table;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceStatus;
@@ -18,6 +21,7 @@ import io.skep.swarm.health.NodeStatus;
 import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.health.SubnetUsage;
 import io.skep.swarm.health.SwarmStatus;
+import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -26,25 +30,136 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Renders the output of {@code skep status}: tables of hosts, nodes, services, networks and volumes, followed by the problems. */
+/** Renders the output of {@code skep status}: tables, followed by the problems. */
 public record StatusView(ClusterReading cluster, ClusterHealth health) {
+    private static final int MAX_RUNNING_NAMES = 8;
 
-    public String render(ProblemsView problems) {
-        return cluster.state()
-                        .resource(Expiry.ADDRESS)
-                        .flatMap(Expiry::of)
-                        .map(expiry ->
-                                ExpiryView.describe(expiry, health.inputs().now()) + "\n\n")
-                        .orElse("")
+    /** Returns one table each for the hosts, services, scheduled jobs and volumes, and ends with the verdict. */
+    public String brief(ProblemsView problems) {
+        List<ServiceStatus> services = shownServices();
+        return Stream.of(
+                        problems.wrap(renderExpiry().strip()),
+                        renderCompactly(hostTable()),
+                        renderCompactly(serviceTable(services)),
+                        renderCompactly(scheduleTable(services)),
+                        new VolumesView(health.inputs().now()).status(cluster.volumes()),
+                        new LegacySwarmView(cluster.legacy()).text(),
+                        problems.text(allIsWell()),
+                        problems.wrap(describeOutage(services)))
+                .map(String::strip)
+                .filter(section -> !section.isEmpty())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    /** Returns all that was read, with tables of the nodes and the subnets. */
+    public String full(ProblemsView problems) {
+        return renderExpiry()
                 + renderHosts()
                 + cluster.swarm().map(StatusView::renderSwarm).orElse("")
                 + new VolumesView(health.inputs().now()).status(cluster.volumes())
                 + new LegacySwarmView(cluster.legacy()).text()
                 + (health.problems().isEmpty() ? "\n" : "\nNeeds attention:\n\n")
                 + problems.text("No drift.");
+    }
+
+    private String renderExpiry() {
+        return cluster.state()
+                .resource(Expiry.ADDRESS)
+                .flatMap(Expiry::of)
+                .map(expiry -> ExpiryView.describe(expiry, health.inputs().now()) + "\n\n")
+                .orElse("");
+    }
+
+    private static String renderCompactly(Table table) {
+        return table.isEmpty() ? "" : table.withoutEmptyColumns().render();
+    }
+
+    /** Returns the services, except for a module's helpers that have no problem. */
+    private List<ServiceStatus> shownServices() {
+        Set<String> helpers = ProxiedSite.helpersIn(cluster.state());
+        return cluster.swarm().stream()
+                .flatMap(swarm -> swarm.services().stream())
+                .filter(service -> !helpers.contains(service.name())
+                        || ServiceCondition.of(service).isProblem())
+                .toList();
+    }
+
+    /** Returns a table in which a host, its engine and its node share a row. */
+    private Table hostTable() {
+        ReadContext context = cluster.refresh().context();
+        Table table = new Table("HOST", "ADDRESS", "ROLE", "STATUS", "ENGINE");
+        for (HostHealth host : health.hosts()) {
+            Address address = host.address();
+            table.addRow(
+                    HostNames.display(context, address),
+                    HostOutputs.of(context.outputs(address)).address().orElse(""),
+                    host.node()
+                            .map(NodeStatus::role)
+                            .or(() -> health.inputs().storedOutput(address.node(), "role"))
+                            .orElse(""),
+                    host.condition() == HostCondition.UNKNOWN
+                            ? describeState(address)
+                            : host.condition().label(),
+                    // The status has said what is wrong with the host or its engine.
+                    host.condition().severity().isPresent() ? engineVersion(address) : describeEngine(address));
+        }
+        for (NodeStatus node : health.unmanagedNodes()) {
+            table.addRow(node.name() + " (unmanaged)", node.address(), node.role(), node.state(), node.engineVersion());
+        }
+        return table;
+    }
+
+    /** Returns a table with the images that run, which after a failed release are not the ones in the spec. */
+    private static Table serviceTable(List<ServiceStatus> services) {
+        Table table = new Table("SERVICE", "TASKS", "STATUS", "IMAGE");
+        for (ServiceStatus service : services) {
+            ServiceCondition condition = ServiceCondition.of(service);
+            if (service.schedule().isEmpty() || condition.isProblem()) {
+                List<String> images =
+                        service.runningImages().isEmpty() ? List.of(service.image()) : service.runningImages();
+                table.addRow(
+                        service.name() + (service.managed() ? "" : " (unmanaged)"),
+                        service.running() + "/" + service.desired(),
+                        // To a Docker user, "healthy" means that a health check passes, and there may be none.
+                        condition == ServiceCondition.HEALTHY ? "running" : condition.label(),
+                        String.join(", ", ImageName.brief(images)));
+            }
+        }
+        return table;
+    }
+
+    private String allIsWell() {
+        return "All is well."
+                + cluster.swarm()
+                        .map(swarm -> " The swarm can lose " + swarm.quorumMargin() + " of its " + swarm.managerCount()
+                                + " managers.")
+                        .orElse("");
+    }
+
+    /** Returns which services are down and which run, if there is an error or an outage that raises the question. */
+    private String describeOutage(List<ServiceStatus> services) {
+        List<String> down = services.stream()
+                .filter(ServiceStatus::isDown)
+                .map(ServiceStatus::name)
+                .toList();
+        List<String> running = services.stream()
+                .filter(service -> !service.isJob() && service.running() > 0)
+                .map(ServiceStatus::name)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        if (!down.isEmpty() && !health.problems().isEmpty()) {
+            lines.add("Down: " + String.join(", ", down) + ".");
+        }
+        if (!running.isEmpty() && (!lines.isEmpty() || health.hasErrors())) {
+            lines.add((down.isEmpty() ? "No service is down. Running: " : "Still running: ")
+                    + Wording.list(running, MAX_RUNNING_NAMES) + ".");
+        }
+        return String.join("\n", lines);
     }
 
     private String renderHosts() {
@@ -80,11 +195,15 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         return dates;
     }
 
-    private String describeEngine(Address host) {
-        Address engine = host.engine();
-        String version = EngineOutputs.of(cluster.refresh().context().outputs(engine))
+    private String engineVersion(Address host) {
+        return EngineOutputs.of(cluster.refresh().context().outputs(host.engine()))
                 .version()
                 .orElse("");
+    }
+
+    private String describeEngine(Address host) {
+        Address engine = host.engine();
+        String version = engineVersion(host);
         if (cluster.state().resource(engine).isEmpty()
                 || cluster.isEngineUp(host)
                 || cluster.reachability(host).isStopped()) {
@@ -152,12 +271,21 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                     service.updateState(),
                     service.image());
         }
-        return services.isEmpty() ? "" : "\n" + services.render();
+        String startErrors = swarm.services().stream()
+                .filter(service -> !service.startError().isEmpty())
+                .map(service -> "Swarm says of " + service.name() + ": " + service.startError() + "\n")
+                .collect(Collectors.joining());
+        return services.isEmpty() ? "" : "\n" + services.render() + startErrors;
     }
 
     private static String renderSchedules(SwarmStatus swarm) {
+        Table jobs = scheduleTable(swarm.services());
+        return jobs.isEmpty() ? "" : "\n" + jobs.render();
+    }
+
+    private static Table scheduleTable(List<ServiceStatus> services) {
         Table jobs = new Table("JOB", "SCHEDULE", "LAST RUN", "RESULT", "NEXT RUN");
-        for (ServiceStatus service : swarm.services()) {
+        for (ServiceStatus service : services) {
             service.schedule().ifPresent(schedule -> {
                 ScheduledJob job = schedule.job();
                 DateTimeFormatter clock = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT)
@@ -173,7 +301,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                                 .orElse("suspended"));
             });
         }
-        return jobs.isEmpty() ? "" : "\n" + jobs.render();
+        return jobs;
     }
 
     private static String renderNetworks(SwarmStatus swarm) {

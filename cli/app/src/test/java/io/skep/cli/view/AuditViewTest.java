@@ -2,6 +2,7 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.AuditView.HostResult;
 import io.skep.provision.audit.CisControl;
 import io.skep.provision.audit.ControlResult;
@@ -29,7 +30,7 @@ class AuditViewTest {
     void renders_a_table_and_totals_for_each_host() {
         AuditView view = new AuditView(List.of(ALPHA, UNREACHABLE), false);
 
-        assertThat(view.text()).isEqualTo("""
+        assertThat(view.text(TextWidth.PIPE)).isEqualTo("""
                 CONTROL  RESULT  TITLE   REASON
                 2.2      pass    Apart   icc is false
                 7.5      fail    Locked  autolock is off
@@ -40,8 +41,14 @@ class AuditViewTest {
     }
 
     @Test
+    void wraps_the_error_of_an_unreachable_host_on_a_terminal() {
+        assertThat(new AuditView(List.of(UNREACHABLE), false).text(TextWidth.ofTerminal(40)))
+                .isEqualTo("Error: beta is unreachable:\n  connection refused.");
+    }
+
+    @Test
     void hides_passing_controls_on_request_but_still_counts_them() {
-        assertThat(new AuditView(List.of(ALPHA), true).text()).isEqualTo("""
+        assertThat(new AuditView(List.of(ALPHA), true).text(TextWidth.PIPE)).isEqualTo("""
                 CONTROL  RESULT  TITLE   REASON
                 7.5      fail    Locked  autolock is off
                 alpha: 1 pass, 1 fail, 0 not applicable, 0 manual""");
@@ -60,7 +67,7 @@ class AuditViewTest {
 
     @Test
     void reports_that_no_hosts_exist_yet() {
-        assertThat(new AuditView(List.of(), false).text())
+        assertThat(new AuditView(List.of(), false).text(TextWidth.PIPE))
                 .isEqualTo("Nothing to audit. No host in this topology has been created yet.");
     }
 

@@ -2,6 +2,7 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.failure.NextStep;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.PortProbeResult;
@@ -51,7 +52,9 @@ class DoctorViewTest {
                     "",
                     List.of(new NextStep.Manual("Open it.")))),
             Optional.empty(),
-            "skep");
+            "skep",
+            TextWidth.PIPE,
+            List.of());
 
     @Test
     void renders_hosts_then_ports_then_findings() {
@@ -72,7 +75,7 @@ class DoctorViewTest {
     @Test
     void reports_that_no_problems_were_found() {
         assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), Set.of(), List.of())
-                        .text(new ProblemsView(List.of(), Optional.empty(), "skep")))
+                        .text(new ProblemsView(List.of(), Optional.empty(), "skep", TextWidth.PIPE, List.of())))
                 .endsWith("No problems found.");
     }
 

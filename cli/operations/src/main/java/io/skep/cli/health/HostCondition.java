@@ -27,7 +27,7 @@ public enum HostCondition {
     DRAINED_MANUALLY("drained", Severity.WARNING, "node", "its node was drained by `skep drain`"),
     DRAINED_FOR_STOP("drained", Severity.WARNING, "node", "its node was drained by `skep stop`"),
     /** It has returned after {@code -lost} gave it up. */
-    FENCED("fenced", Severity.WARNING, "node", "the host is back, but gets no tasks until an apply lifts its fence"),
+    FENCED("fenced", Severity.WARNING, "node", "the host is back, but gets no tasks until the next apply"),
     DRAINED("drained"),
     PAUSED("paused"),
     /** A running operation is changing it. */

@@ -1,9 +1,12 @@
 package io.skep.cli.health;
 
+import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.service.release.HalfRelease;
 import io.skep.swarm.service.release.ReleaseState;
 import io.skep.swarm.service.release.ReleaseSubject;
@@ -45,6 +48,27 @@ record ReleaseProblems(HealthInputs inputs) {
                 .flatMap(release -> new HalfRelease(release, this::wasRolledBackBySwarm).offer());
     }
 
+    /**
+     * Returns the status of the service at this address if its last release failed. Returns empty for a change that was
+     * only interrupted, which the next apply resumes.
+     */
+    Optional<ServiceStatus> failedRelease(Address address) {
+        // A failed step resets the pending serial to 0. An interrupted change keeps its pending serial.
+        boolean hasFailedStep = inputs.state()
+                .resource(address)
+                .filter(stored -> stored.pendingSerial() == 0 && stored.status() != ResourceStatus.REMOVING)
+                .isPresent();
+        if (!address.is(Kinds.SERVICE) || !hasFailedStep) {
+            return Optional.empty();
+        }
+        return inputs.currentSwarm().stream()
+                .flatMap(swarm -> swarm.services().stream())
+                .filter(service -> service.name().equals(ObjectNames.dockerName(address)))
+                .filter(service -> service.updateState().equals("rollback_completed")
+                        || ServiceCondition.of(service).isProblem())
+                .findFirst();
+    }
+
     /** Returns the services of the held stacks. Their unfinished changes are those that the rollback has taken back. */
     Set<Address> heldServices() {
         return ReleaseState.allOf(inputs.state()).stream()
@@ -64,7 +88,7 @@ record ReleaseProblems(HealthInputs inputs) {
                         + subject.name() + "` and apply."));
     }
 
-    private static Problem.Subject subjectOf(ReleaseSubject subject) {
+    static Problem.Subject subjectOf(ReleaseSubject subject) {
         return subject.isStack()
                 ? Problem.Subject.of(Problem.SubjectKind.RESOURCE, "stack." + subject.name())
                 : Problem.Subject.of(Problem.SubjectKind.SERVICE, subject.name());

@@ -1,8 +1,12 @@
 package io.skep.cli.health;
 
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.text.Wording;
 import io.skep.provision.problem.Problem;
+import io.skep.swarm.health.NodeStatus;
+import io.skep.swarm.health.SchedulerText;
 import io.skep.swarm.health.ServiceStatus;
+import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.health.TaskFailures;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.rollout.ScheduledJob;
@@ -30,6 +34,8 @@ public enum ServiceCondition {
     COMPLETE("complete", ""),
     HEALTHY("healthy", "");
 
+    private static final int MAX_NODES = 5;
+
     private final String label;
     /** Completes the message "Service NAME ...". Empty if the condition is not a problem. */
     private final String predicate;
@@ -40,7 +46,7 @@ public enum ServiceCondition {
     }
 
     public static ServiceCondition of(ServiceStatus service) {
-        boolean job = service.mode().endsWith("job");
+        boolean job = service.isJob();
         if (service.ranOnce()) {
             return COMPLETE;
         } else if (service.updateState().endsWith("paused")) {
@@ -94,13 +100,19 @@ public enum ServiceCondition {
     }
 
     /** Returns the warning for a service, with its details and next steps, or empty if its condition is no problem. */
-    static Optional<Problem> problemOf(ServiceStatus service) {
+    static Optional<Problem> problemOf(ServiceStatus service, SwarmStatus swarm) {
         ServiceCondition condition = of(service);
         TaskFailures failures = service.failures();
         List<NextStep> steps = new ArrayList<>(List.of(NextStep.skep("ps", service.name(), "-all")));
         String detail = service.running() + "/" + service.desired() + " tasks";
-        if (!service.startError().isEmpty() && !service.startError().equals(failures.lastError())) {
-            detail += ", " + service.startError();
+        String predicate = condition.predicate;
+        List<String> awaited =
+                swarm.nodesAwaitedBy(service).stream().map(NodeStatus::name).toList();
+        if (condition == DOWN && !awaited.isEmpty()) {
+            predicate += " until " + Wording.list(awaited, MAX_NODES, " or ") + " is back";
+            detail += ", and no other node can run it";
+        } else if (!service.startError().isEmpty() && !service.startError().equals(failures.lastError())) {
+            detail += ", " + SchedulerText.explain(service.startError());
         }
         if (failures.count() > 0) {
             detail += ", " + failures.count() + " failed (" + failures.lastError() + ")";
@@ -138,7 +150,7 @@ public enum ServiceCondition {
         return Optional.of(Problem.warning(
                         "service",
                         Problem.Subject.of(Problem.SubjectKind.SERVICE, service.name()),
-                        "Service " + service.name() + " " + condition.predicate,
+                        "Service " + service.name() + " " + predicate,
                         detail,
                         steps))
                 .filter(_ -> condition.isProblem());

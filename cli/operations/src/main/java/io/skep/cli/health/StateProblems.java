@@ -2,7 +2,6 @@ package io.skep.cli.health;
 
 import static io.skep.provision.problem.Problem.manual;
 
-import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
@@ -70,18 +69,29 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
      * failed, an apply would only repeat the failure, so the advice is to find the cause first.
      */
     private Problem unfinished(Address address, ReleaseProblems releases) {
-        String message = address + " has an unfinished change";
-        return failedRelease(address)
+        return releases.failedRelease(address)
                 .map(service -> Problem.error(
                         "apply",
                         Subject.of(address),
-                        message,
-                        service.updateState().equals("rollback_completed")
-                                ? "its release failed and was rolled back"
-                                : "its release failed",
+                        "The release of " + service.name() + " failed",
+                        service.updateState().equals("rollback_completed") ? "Swarm rolled it back" : "",
                         afterFailedRelease(service, releases.rollbackOffer(address))))
-                .orElseGet(
-                        () -> Problem.error("apply", Subject.of(address), message, /* detail= */ "", remedies.apply()));
+                .orElseGet(() -> Problem.error(
+                        "apply",
+                        Subject.of(address),
+                        nameOf(address) + " has an unfinished change",
+                        /* detail= */ "",
+                        remedies.apply()));
+    }
+
+    /** Returns what a sentence calls a resource. A service has the name that Docker's and skep's commands take. */
+    private static String nameOf(Address address) {
+        if (address.is(Kinds.KEPT_IMAGES)) {
+            return "The set of images that " + address.label() + " keeps";
+        }
+        return address.is(Kinds.SERVICE) && !address.isDeposed()
+                ? "Service " + ObjectNames.dockerName(address)
+                : address.toString();
     }
 
     private static List<NextStep> afterFailedRelease(ServiceStatus service, Optional<NextStep> rollback) {
@@ -92,27 +102,6 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
         rollback.ifPresent(steps::add);
         steps.add(NextStep.skep("apply"));
         return steps;
-    }
-
-    /**
-     * Returns the status of the service at this address if its last release failed. Returns empty for a change that was
-     * only interrupted, which the next apply resumes.
-     */
-    private Optional<ServiceStatus> failedRelease(Address address) {
-        // A failed step resets the pending serial to 0. An interrupted change keeps its pending serial.
-        boolean hasFailedStep = inputs.state()
-                .resource(address)
-                .filter(stored -> stored.pendingSerial() == 0 && stored.status() != ResourceStatus.REMOVING)
-                .isPresent();
-        if (!address.is(Kinds.SERVICE) || !hasFailedStep) {
-            return Optional.empty();
-        }
-        return inputs.currentSwarm().stream()
-                .flatMap(swarm -> swarm.services().stream())
-                .filter(service -> service.name().equals(ObjectNames.dockerName(address)))
-                .filter(service -> service.updateState().equals("rollback_completed")
-                        || ServiceCondition.of(service).isProblem())
-                .findFirst();
     }
 
     /**
@@ -149,10 +138,9 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
     }
 
     private Optional<Problem> imagesNotKept(Address address) {
-        return inputs.cluster()
-                .map(cluster -> cluster.observed(address) instanceof Observed.Present present
-                        ? KeptImagesSpec.of(present.values()).notKept()
-                        : List.<Address>of())
+        return Optional.of(servicesNotKept(inputs, address).stream()
+                        .map(ObjectNames::dockerName)
+                        .toList())
                 .filter(services -> !services.isEmpty())
                 .map(services -> Problem.warning(
                         "drift",
@@ -162,12 +150,21 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                         remedies.apply()));
     }
 
+    /** Returns the services whose images a node's set of kept images lacks. */
+    static List<Address> servicesNotKept(HealthInputs inputs, Address keptImages) {
+        return inputs.cluster()
+                .map(cluster -> cluster.observed(keptImages) instanceof Observed.Present present
+                        ? KeptImagesSpec.of(present.values()).notKept()
+                        : List.<Address>of())
+                .orElse(List.of());
+    }
+
     private Problem drifted(DriftedResource resource) {
         Address address = resource.address();
         return Problem.warning(
                 "drift",
                 Subject.of(address),
-                address + (resource.gone() ? " no longer exists" : " was changed outside of skep"),
+                nameOf(address) + (resource.gone() ? " no longer exists" : " was changed outside of skep"),
                 String.join(", ", resource.attributes()),
                 address.equals(Cluster.ADDRESS) && resource.gone()
                         ? manual(
@@ -189,7 +186,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                 Optional.of(Problem.warning(
                         "drift",
                         Subject.of(address),
-                        address + " is not the object that skep created",
+                        nameOf(address) + " is not the object that skep created",
                         foreign.reason(),
                         foreign.nextSteps().isEmpty()
                                 ? manual("Resolve the conflict.", remedies.apply())
@@ -199,7 +196,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                 Optional.of(Problem.warning(
                         "drift",
                         Subject.of(address),
-                        address + " could not be checked for drift",
+                        nameOf(address) + " could not be checked for drift",
                         unreadable.reason(),
                         unreadable.nextSteps().isEmpty()
                                 ? manual("Fix the cause, and check again.")

@@ -48,7 +48,8 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
             }
             swarm.services().stream()
                     .filter(service -> !changing.contains(service.name()))
-                    .forEach(service -> ServiceCondition.problemOf(service).ifPresent(problems::add));
+                    .forEach(service ->
+                            ServiceCondition.problemOf(service, swarm).ifPresent(problems::add));
             swarm.subnets().stream()
                     .filter(SwarmProblems::isNearlyFull)
                     .forEach(subnet -> problems.add(nearlyFull(subnet)));

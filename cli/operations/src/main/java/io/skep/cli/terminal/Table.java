@@ -2,6 +2,7 @@ package io.skep.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Renders rows of text in aligned columns under a header. Control characters in the rows are escaped. */
@@ -22,6 +23,20 @@ public final class Table {
     /** Returns whether the table has no rows other than the header. */
     public boolean isEmpty() {
         return rows.size() == 1;
+    }
+
+    /** Returns a copy without the columns that are empty in every row. */
+    public Table withoutEmptyColumns() {
+        List<Integer> used = IntStream.range(0, rows.getFirst().size())
+                .filter(column ->
+                        rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
+                .boxed()
+                .toList();
+        Table copy = new Table(used.stream().map(rows.getFirst()::get).toArray(String[]::new));
+        rows.stream()
+                .skip(1)
+                .forEach(row -> copy.rows.add(used.stream().map(row::get).toList()));
+        return copy;
     }
 
     /** Renders the table. Lines have no trailing spaces. */

@@ -281,7 +281,7 @@ class UiTest {
                         && fleet.at("/operation/running").toString().contains("w-3"));
                 assertThat(ui.skep.run("status").out())
                         .contains("Running now: apply, by ")
-                        .doesNotContain("unfinished", "Error: ", "No drift");
+                        .doesNotContain("unfinished", "Error: ", "All is well");
                 assertThat(ui.skep.run("status", "-json").out()).contains("\"operation\":{\"name\":\"apply\"");
                 ui.run("doctor", "-no-ports");
             } finally {

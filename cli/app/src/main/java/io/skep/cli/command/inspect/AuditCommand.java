@@ -48,7 +48,10 @@ public final class AuditCommand extends TopologyCommand {
             throws InterruptedException {
         AuditView view =
                 new AuditView(auditHosts(RefreshedHosts.refresh(session, topology, loaded), topology), failedOnly);
-        out().println(options.output().json() ? view.json() : view.text());
+        out().println(
+                        options.output().json()
+                                ? view.json()
+                                : view.text(skep().context().width()));
         return view.passes() ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 

@@ -10,6 +10,7 @@ import io.skep.cli.session.SessionFlags;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.ProblemsView;
 import io.skep.plans.core.config.Topology;
 import java.util.Optional;
@@ -53,13 +54,14 @@ public final class DoctorCommand extends TopologyCommand {
                         session.skep().context().redactor()),
                 operation.or(() -> RunningOperation.read(session.backend().store())),
                 run.findings()));
-        ProblemsView problems = ProblemsView.of(health, session.skep().invocation());
+        String invocation = session.skep().invocation();
+        TextWidth width = session.skep().context().width();
         out().println(
                         options.output().json()
-                                ? run.view().json(problems)
+                                ? run.view().json(ProblemsView.of(health, invocation, width))
                                 : run.view()
                                         .withDisplayNames(run.displayNames())
-                                        .text(problems));
+                                        .text(ProblemsView.brief(health, invocation, width)));
         return health.hasErrors() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 }

@@ -13,10 +13,12 @@ import io.skep.cli.session.UsesFlags;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.ProblemsView;
 import io.skep.cli.view.StatusJson;
 import io.skep.cli.view.StatusMetrics;
 import io.skep.cli.view.StatusView;
+import io.skep.cli.view.plan.summary.PlanDetail;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
@@ -37,10 +39,10 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Show the health of hosts, nodes and services.",
-            "Also shows manager fault tolerance, IP address usage, certificate expiry and drift. Takes no lock and changes nothing."
+            "Ends with what needs attention, such as a lost quorum, a full subnet, an expiring certificate or drift. Takes no lock and changes nothing."
         },
-        footer = {"  skep status", "  skep status -prometheus"})
-@UsesFlags(SessionFlags.PARALLELISM)
+        footer = {"  skep status", "  skep status -full", "  skep status -prometheus"})
+@UsesFlags({SessionFlags.PARALLELISM, SessionFlags.STATUS_VIEW})
 public final class StatusCommand extends TopologyCommand {
     @Mixin
     private final WorkspaceOptions workspaces = new WorkspaceOptions();
@@ -97,11 +99,20 @@ public final class StatusCommand extends TopologyCommand {
             print(metrics(topology, state).with(cluster, health).render());
             return ExitCode.SUCCESS;
         }
-        ProblemsView problems = ProblemsView.of(health, session.skep().invocation());
-        print(
-                options.output().json()
-                        ? JsonWriter.toJson(StatusJson.of(cluster, problems))
-                        : new StatusView(cluster, health).render(problems));
+        String invocation = session.skep().invocation();
+        TextWidth width = skep().context().width();
+        if (options.output().json()) {
+            print(JsonWriter.toJson(StatusJson.of(cluster, ProblemsView.of(health, invocation, width))));
+        } else {
+            StatusView view = new StatusView(cluster, health);
+            // The display prints its summary of the refresh first, so the verdict is the last line.
+            session.reporter()
+                    .display()
+                    .print(
+                            options.output().planDetail() == PlanDetail.FULL
+                                    ? view.full(ProblemsView.of(health, invocation, width))
+                                    : view.brief(ProblemsView.brief(health, invocation, width)));
+        }
         return cluster.swarmError().isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 

@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Groups messages that differ only in the host that they are about, so that text output prints them once. A message is
@@ -54,7 +55,14 @@ public final class HostMessages {
 
     /** Recognizes the names of the hosts that the problems are about. */
     public static HostMessages forProblems(List<Problem> problems) {
-        return new HostMessages(problems.stream().map(Problem::host).collect(Collectors.toSet()));
+        return forProblems(problems, List.of());
+    }
+
+    /** Recognizes the names of these hosts, and of the hosts that the problems are about. */
+    public static HostMessages forProblems(List<Problem> problems, Collection<Address> hosts) {
+        return new HostMessages(Stream.concat(
+                        problems.stream().map(Problem::host), hosts.stream().map(Address::label))
+                .collect(Collectors.toSet()));
     }
 
     /** The first of several equivalent messages, and the hosts that the others are about. */

@@ -115,8 +115,11 @@ record Dependents(
         }
         boolean one = names.size() == 1;
         String subject = (one ? "Service " : "Services ") + Wording.list(names, MAX_NAMES);
-        String predicate = isNodeUp() ? "" : one ? " is down, because it" : " are down, because they";
-        return Optional.of(subject + predicate + " can run only on " + host.label() + ".");
+        if (isNodeUp()) {
+            return Optional.of(subject + " can run only on " + host.label() + ".");
+        }
+        return Optional.of(subject + (one ? " is" : " are") + " down until " + host.label() + " is back, because "
+                + (one ? "it" : "they") + " can run only on that host.");
     }
 
     private static String describe(StoredVolume volume, Instant now) {

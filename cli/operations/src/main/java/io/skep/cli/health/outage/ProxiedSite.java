@@ -9,6 +9,8 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A site that a module such as {@code skep/caddy} serves. The module declares its sites and its proxy in labels of its services.
@@ -16,7 +18,7 @@ import java.util.Map;
  * @param proxy the name of the proxy's service in the swarm
  * @param service the name of the service behind the proxy; empty if the module does not know one, as for a redirect
  */
-record ProxiedSite(String domain, String proxy, String service) {
+public record ProxiedSite(String domain, String proxy, String service) {
     /** Has {@code DOMAIN=SERVICE} for each site, separated by spaces. */
     private static final String SITES_LABEL = "skep.sites";
 
@@ -29,11 +31,31 @@ record ProxiedSite(String domain, String proxy, String service) {
                 || service.labels().has(SITES_LABEL);
     }
 
-    /** Lists the sites that were applied. Unlike the topology, the state needs no variables. */
-    static List<ProxiedSite> listIn(State state) {
-        List<ResourceState> services = state.resources().values().stream()
+    /** Returns the names of the services that a proxy's module runs beside the proxy, to bring it its sites. */
+    public static Set<String> helpersIn(State state) {
+        List<ResourceState> services = servicesIn(state).stream()
+                .filter(service -> !service.address().module().isEmpty())
+                .toList();
+        return services.stream()
+                .filter(service -> Values.textOf(Values.entriesOf(service.spec(), "labels"), SITES_LABEL)
+                        .isPresent())
+                .flatMap(sync -> services.stream()
+                        .filter(service ->
+                                service.address().module().equals(sync.address().module())))
+                .filter(service -> !label(service, ROLE_LABEL).equals(PROXY_ROLE))
+                .map(service -> ObjectNames.dockerName(service.address()))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<ResourceState> servicesIn(State state) {
+        return state.resources().values().stream()
                 .filter(resource -> resource.address().is(Kinds.SERVICE))
                 .toList();
+    }
+
+    /** Lists the sites that were applied. Unlike the topology, the state needs no variables. */
+    static List<ProxiedSite> listIn(State state) {
+        List<ResourceState> services = servicesIn(state);
         return services.stream()
                 .filter(service -> label(service, ROLE_LABEL).equals(PROXY_ROLE))
                 .flatMap(proxy -> services.stream()

@@ -179,7 +179,7 @@ class ArmServerTest {
         assertThat(arm.exec("RESTIC_PASSWORD=" + PASSWORD + " restic -q -r /srv/backups dump latest /_data/index.html"))
                 .containsExactly("aarch64");
         assertThat(skep.succeed("plan", "-detailed-exitcode")).doesNotContain("image-platform-mismatch");
-        assertThat(words(skep.run("status").text())).contains("built replicated 2/2", "preloaded global 1/1");
+        assertThat(words(skep.run("status", "-full").text())).contains("built replicated 2/2", "preloaded global 1/1");
     }
 
     /** Follows the plan's advice for the preloaded image, and then for a built one. */

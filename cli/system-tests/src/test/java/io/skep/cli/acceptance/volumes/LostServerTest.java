@@ -264,7 +264,7 @@ class LostServerTest {
         String copy = find("(db\\.old-\\S+) +" + host, succeed("volume", "list"));
         assertThat(rowsIn(host, copy)).isEqualTo(stranded);
         succeed("volume", "erase", copy, "-auto-approve");
-        assertThat(succeed("status")).doesNotContain("Needs attention");
+        assertThat(succeed("status")).contains("All is well.");
     }
 
     /** Starts a database on an old copy, outside the swarm and its networks, as the manual says. */

@@ -115,7 +115,7 @@ class LegacySwarmTest extends FleetFixture {
                 .contains("The manager on alpha reports: primary, strategy binpack, 2 engines")
                 .containsPattern("\\S+ +\\S+:2376 +Healthy")
                 .contains("Legacy swarm consul://10.9.9.9:8500/swarm")
-                .contains("No drift.");
+                .contains("All is well.");
         assertThat(output(0, "status", "-json"))
                 .contains("\"legacy_swarm\":[", "\"container\":\"swarm-agent-master\",\"role\":\"manager\"")
                 .contains("\"running\":true,\"ours\":true", "\"pool\":{\"answers\":true,\"role\":\"primary\"");

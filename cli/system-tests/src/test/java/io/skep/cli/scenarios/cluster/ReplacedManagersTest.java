@@ -95,7 +95,7 @@ class ReplacedManagersTest extends FleetFixture {
         assertThat(swarmId()).isEqualTo(swarm);
         assertThat(world.machines().all()).hasSize(3);
         assertThat(images()).filteredOn("debian-13"::equals).hasSize(changed.split(",", -1).length);
-        assertThat(output(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
+        assertThat(output(0, "status", "-full")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
         assertThat(output(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 

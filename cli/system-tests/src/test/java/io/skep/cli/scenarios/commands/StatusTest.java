@@ -43,13 +43,21 @@ class StatusTest extends FleetFixture {
     @Test
     void shows_a_healthy_swarm_in_tables() {
         skep.run("apply", "-auto-approve");
-        RunResult result = expect(0, "status");
+        RunResult result = expect(0, "status", "-full");
         assertThat(result.out())
                 .contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure")
                 .containsPattern("m-0 +leader +ready +active")
                 .containsPattern("web +replicated +2/2 +web:1")
                 .containsPattern("back +10.20.0.0/28 +\\d+ of 13 \\(\\d+%\\)")
                 .contains("No drift.");
+    }
+
+    @Test
+    void leaves_out_a_column_that_no_row_fills() throws IOException {
+        writeTopology("host \"plain\" {\n  driver \"simulated\" {}\n}\n");
+        succeed("apply", "-auto-approve");
+
+        assertThat(succeed("status")).containsPattern("HOST +ADDRESS +STATUS\nplain +\\S+ +running\n\nAll is well.\n$");
     }
 
     @Test
@@ -73,7 +81,7 @@ class StatusTest extends FleetFixture {
     void reports_a_manager_that_is_down() {
         skep.run("apply", "-auto-approve");
         world.cut("m-2", Duration.ofHours(1));
-        RunResult result = expect(0, "status");
+        RunResult result = expect(0, "status", "-full");
         assertThat(result.out())
                 .contains(
                         "Managers: 2 of 3 reachable; cannot tolerate a manager failure",
@@ -97,7 +105,7 @@ class StatusTest extends FleetFixture {
         writeTopology(TOPOLOGY.replace("swarm {}", "swarm { autolock = true }"));
         succeed("apply", "-auto-approve");
 
-        assertThat(skep.run("status").out()).contains("No drift.");
+        assertThat(skep.run("status", "-full").out()).contains("No drift.");
         assertThat(skep.run("plan", "-refresh-only").out()).doesNotContain("locked");
         writeTopology(TOPOLOGY);
         assertThat(skep.run("plan").out()).doesNotContain("outside");
@@ -117,7 +125,7 @@ class StatusTest extends FleetFixture {
         skep.run("apply", "-auto-approve");
         skep.run("stop", "m-2", "-auto-approve");
 
-        String status = skep.run("status").out();
+        String status = skep.run("status", "-full").out();
         String raftView = "m-2   manager (unreachable)  down";
 
         assertThat(status).contains("Managers: 2 of 3 reachable", raftView);
@@ -164,7 +172,7 @@ class StatusTest extends FleetFixture {
         writeTopology(TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
         skep.run("apply", "-auto-approve");
 
-        assertThat(skep.run("status").out())
+        assertThat(skep.run("status", "-full").out())
                 .contains("not created", "engine.m[0] has an unfinished change")
                 .doesNotContain("No drift");
         assertThat(skep.run("status", "-json").out()).contains("\"unfinished\":[\"engine.m[0]\"");

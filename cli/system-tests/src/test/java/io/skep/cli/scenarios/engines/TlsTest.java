@@ -86,7 +86,7 @@ class TlsTest extends FleetFixture {
     @Test
     void warns_about_and_renews_expiring_certificates_and_rotates_on_request() throws Exception {
         clock.pause(Duration.ofDays(340));
-        RunResult status = skep.run("status");
+        RunResult status = skep.run("status", "-full");
         assertThat(status.out())
                 .contains("CERTIFICATE EXPIRES")
                 .contains("The certificate of the engine on m-0 expires on")

@@ -115,9 +115,9 @@ class RealProviderViewsTest {
                 "SKEP_PLUGIN_DIR",
                 Files.createDirectory(directory.resolve("empty")).toString());
 
-        assertThat(project.run(0, "status"))
+        assertThat(project.run(0, "status", "-full"))
                 .contains("Cannot use provider", "Managers: 1 of 1 reachable", "local_file.token could not be checked")
-                .doesNotContain("service.web");
+                .doesNotContain("service.web", "Service web could not");
         assertThat(project.run(0, "doctor", "-no-ports")).contains("local_file.token could not be checked");
         assertThat(project.run(0, "ps")).contains("web.1");
         project.run(1, "plan");

@@ -82,7 +82,7 @@ class BrokenClusterTest {
                                 "nodes",
                                 node.path("ID").asString(),
                                 entry -> entry.withObject("Description").put("Hostname", "debian")));
-        assertThat(fleet.runSuccessfully("status"))
+        assertThat(fleet.runSuccessfully("status", "-full"))
                 .contains("m (debian) leader", "w-0 (debian) worker", "w-1 (debian) worker");
         assertThat(fleet.runSuccessfully("doctor")).contains("share the hostname debian");
     }

@@ -101,7 +101,7 @@ class LostManagersTest extends FleetFixture {
         assertThat(output(0, "swarm", "recover", "-disaster", "-auto-approve")).contains("nothing to recover");
         succeed("apply", "-auto-approve");
 
-        assertThat(output(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
+        assertThat(output(0, "status", "-full")).contains("Managers: 3 of 3 reachable", "No drift.");
         assertNoChanges();
     }
 

@@ -31,12 +31,12 @@ class ReturningManagersTest extends FleetFixture {
         world.repair();
         lost.forEach(host -> world.engine(host).member().staleManagerRole(true));
 
-        assertThat(output(0, "status")).contains("queried through m-2", "manages a second swarm");
+        assertThat(output(0, "status", "-full")).contains("queried through m-2", "manages a second swarm");
         assertThat(output(1, "doctor")).contains("manages a second swarm");
 
         succeed("apply", "-auto-approve");
 
         assertThat(world.engine("m-2").member().nodeId()).isEqualTo(survivor);
-        assertThat(output(0, "status")).contains("Managers: 3 of 3 reachable");
+        assertThat(output(0, "status", "-full")).contains("Managers: 3 of 3 reachable");
     }
 }

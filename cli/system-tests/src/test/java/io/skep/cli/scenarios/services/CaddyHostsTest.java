@@ -44,12 +44,12 @@ class CaddyHostsTest extends FleetFixture {
         change("host = host.n.a", THREE);
 
         assertThat(deploy()).contains("import peer_challenges").doesNotContain("Warning", "service.proxy (rolling");
-        assertThat(run(0, "status")).contains("caddy-proxy global 3/3", "caddy-sync global 3/3");
+        assertThat(run(0, "status", "-full")).contains("caddy-proxy global 3/3", "caddy-sync global 3/3");
         run(0, "plan", "-detailed-exitcode");
 
         change(", host.n.c", "");
         assertThat(deploy()).doesNotContain("Warning", "service.proxy (rolling");
-        assertThat(run(0, "status")).contains("caddy-proxy global 2/2");
+        assertThat(run(0, "status", "-full")).contains("caddy-proxy global 2/2");
         run(0, "plan", "-detailed-exitcode");
     }
 
@@ -63,7 +63,7 @@ class CaddyHostsTest extends FleetFixture {
 
         change("host.n.c", "host.n.c, host.n.d");
         deploy();
-        assertThat(run(0, "status")).contains("caddy-proxy global 3/3");
+        assertThat(run(0, "status", "-full")).contains("caddy-proxy global 3/3");
     }
 
     @Test
@@ -77,7 +77,7 @@ class CaddyHostsTest extends FleetFixture {
         change("d = \"worker\"", "d = \"manager\"");
         change("host.n.a", "host.n.d");
         assertThat(run(0, "apply", "-auto-approve", "-lost=host.n[\"a\"]")).contains("will order 1 certificate");
-        assertThat(run(0, "status")).contains("caddy-proxy global 3/3");
+        assertThat(run(0, "status", "-full")).contains("caddy-proxy global 3/3");
         run(0, "plan", "-detailed-exitcode");
     }
 
@@ -94,7 +94,7 @@ class CaddyHostsTest extends FleetFixture {
 
         change("[host.n.d", "[host.n.a, host.n.d");
         deploy();
-        assertThat(run(0, "status")).contains("caddy-proxy global 1/1");
+        assertThat(run(0, "status", "-full")).contains("caddy-proxy global 1/1");
     }
 
     @Test

@@ -45,7 +45,7 @@ class OneShotServicesTest {
             assertThat(release(0, image)).contains(RAN_ONCE).doesNotContainIgnoringCase("warning");
 
             assertThat(fleet.swarm().objects("tasks")).isEmpty();
-            assertThat(fleet.runSuccessfully("status"))
+            assertThat(fleet.runSuccessfully("status", "-full"))
                     .contains("shop_tool replicated 0/0")
                     .doesNotContain("Service shop_tool");
             fleet.runSuccessfully("plan", "-detailed-exitcode");

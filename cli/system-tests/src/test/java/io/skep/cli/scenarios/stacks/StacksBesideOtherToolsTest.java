@@ -153,8 +153,8 @@ class StacksBesideOtherToolsTest {
         updateByHand("old_cache", "redis:8", 3);
 
         assertThat(fleet.runSuccessfully("status"))
-                .contains("service.old_cache")
-                .doesNotContain("service.old_web");
+                .contains("Service old_cache was changed outside of skep")
+                .doesNotContain("Service old_web");
         apply();
 
         assertThat(service("old_web").at("/Spec" + IMAGE).asString()).isEqualTo(THEIRS);

@@ -74,7 +74,7 @@ class WayOutTest extends FleetFixture {
                 .contains(
                         "Error: b: the host is unreachable",
                         "Site shop.example.org is down if its service web needs db.",
-                        "Service db is down, because it can run only on b.",
+                        "Service db is down until b is back, because it can run only on that host.",
                         "Its last good backup is snapshot " + snapshot,
                         "which is 5 hours old",
                         "The swarm will lose quorum if one reachable manager fails",
@@ -104,7 +104,7 @@ class WayOutTest extends FleetFixture {
         world.bringBack("b");
         clock.pause(Duration.ofMinutes(1));
         assertThat(run(0, "status"))
-                .contains("b: the host is back, but gets no tasks until an apply lifts its fence.")
+                .contains("b: the host is back, but gets no tasks until the next apply.")
                 .doesNotContain("outside of skep");
     }
 
@@ -149,7 +149,7 @@ class WayOutTest extends FleetFixture {
                 .containsPattern("Point the DNS record of shop.example.org at [\\d.]+, the address of b.");
         write("hosts.hcl", hosts().replaceFirst("firewall \\{}", "firewall { allow { ports = [\"80\", \"443\"] } }"));
         follow(status);
-        assertThat(run(0, "status")).containsPattern("caddy\\Wproxy +global +1/1");
+        assertThat(run(0, "status", "-full")).containsPattern("caddy\\Wproxy +global +1/1");
     }
 
     @Test

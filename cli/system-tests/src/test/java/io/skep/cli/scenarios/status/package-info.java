@@ -1,4 +1,4 @@
-/** What {@code skep status} says of a host that does not answer. */
+/** What {@code skep status} shows on a terminal, and says of a host that does not answer. */
 @NullMarked
 package io.skep.cli.scenarios.status;
 

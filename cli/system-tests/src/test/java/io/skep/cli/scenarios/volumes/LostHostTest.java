@@ -86,7 +86,9 @@ class LostHostTest extends FleetFixture {
         world.bringBack("bravo");
         clock.pause(Duration.ofMinutes(1));
         assertThat(availabilities()).containsOnlyOnce("pause");
-        assertThat(succeed("status")).contains("lifts its fence").doesNotContain("availability");
+        assertThat(succeed("status"))
+                .contains("the host is back, but gets no tasks")
+                .doesNotContain("availability");
         assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("outside of skep");
 
         assertThat(rulesOf("alpha")).isEmpty();
