@@ -138,7 +138,7 @@ class KeptImagesTest extends FleetFixture {
 
         assertThat(result.exit()).isNotZero();
         assertThat(unwrap(result.out() + result.err()))
-                .contains("cannot keep the image of web:", "manifest for shop/web:2 not found");
+                .contains("cannot keep the image of service.web", "manifest for shop/web:2 not found");
         assertThat(keptOn("m")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2");
         assertThat(keptOn("w")).containsExactly("shop/web:1");
     }
