@@ -1,5 +1,6 @@
 package io.skep.swarm;
 
+import io.skep.swarm.impact.TaskLocations;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.order.OrderRule;
@@ -207,7 +208,7 @@ public final class SwarmTypes {
     /** Returns the extra reads that the rules and forecasts need. */
     public static List<Survey<?>> surveys() {
         return List.of(
-                SwarmImpact.SURVEY,
+                SwarmImpact.SURVEY, TaskLocations.SURVEY,
                 MovingTags.SURVEY,
                 KeptImagesAfterReleases.SURVEY,
                 StaleCredentials.SURVEY,

@@ -12,4 +12,8 @@ public class PreflightFailure extends AdvisedException {
     public PreflightFailure(String message, NextStep... nextSteps) {
         super(message, null, List.of(nextSteps));
     }
+
+    public PreflightFailure(String message, List<NextStep> nextSteps) {
+        this(message, nextSteps.toArray(NextStep[]::new));
+    }
 }

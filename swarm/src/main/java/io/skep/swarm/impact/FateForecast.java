@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param receivers the nodes that may be given a task
  * @param evicting the nodes that may stop meeting its constraints
  * @param unplaceable whether the nodes cannot run all its tasks after the apply
+ * @param hasNoNode whether they can run none of them
  */
 record FateForecast(
         PlannedSwarm swarm,
@@ -29,7 +30,7 @@ record FateForecast(
         Optional<List<PlannedNode>> found,
         List<PlannedNode> receivers,
         List<PlannedNode> evicting,
-        boolean unplaceable) {
+        boolean unplaceable, boolean hasNoNode) {
 
     Serving serving(List<TaskStop> causes) {
         Map<TaskStop, ServiceFate> fates = new EnumMap<>(TaskStop.class);
@@ -92,8 +93,7 @@ record FateForecast(
         if (atOnce > 0 && atOnce < tasks.get()) {
             return ServiceFate.ROLLS;
         }
-        return receivers.isEmpty() || (unplaceable && tasks.get() == 1)
-                ? ServiceFate.LOSES_NODES
+        return hasNoNode ? ServiceFate.LOSES_NODES
                 : ServiceFate.STOPS_FIRST;
     }
 
@@ -108,7 +108,7 @@ record FateForecast(
 
     /** The service's own new constraints replace tasks by a rolling update, but a changed node loses its tasks at once. */
     private ServiceFate ofNewPlacement() {
-        if (receivers.isEmpty()) {
+        if (hasNoNode) {
             return after.update().startsFirst() && evicting.isEmpty()
                     ? ServiceFate.STARTS_FIRST
                     : ServiceFate.LOSES_NODES;

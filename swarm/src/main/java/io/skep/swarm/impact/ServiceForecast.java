@@ -136,6 +136,7 @@ final class ServiceForecast {
     }
 
     private Serving serving(List<TaskStop> effects) {
+boolean isUnplaceable = isUnplaceable(effects);
         FateForecast forecast = new FateForecast(
                 swarm,
                 before,
@@ -143,8 +144,7 @@ final class ServiceForecast {
                 hosts,
                 taskNodes.map(_ -> hosts.stream().filter(this::hasTask).toList()),
                 receivers(placementAfter),
-                evicting(),
-                isUnplaceable(effects));
+                evicting(), isUnplaceable, isUnplaceable && swarm.capacities(placementAfter).isEmpty());
         return forecast.serving(effects);
     }
 

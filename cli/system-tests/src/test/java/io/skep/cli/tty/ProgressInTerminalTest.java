@@ -70,7 +70,7 @@ class ProgressInTerminalTest {
             assertThat(window.awaitExit()).isZero();
             assertThat(window.transcript())
                     .containsSubsequence(
-                            "Plan: 25 to add", "Answer: yes", "Added: 12 hosts (w-0, w-1,", "Apply complete!")
+                            "Plan: 13 to add", "Answer: yes", "Apply complete! Resources: 13 added")
                     .containsOnlyOnce("note: the gate is closed")
                     .doesNotContain("steps done", "3/3", "Install Docker", "Refresh");
         }

@@ -12,10 +12,12 @@ import java.util.List;
  * @param number counts the attempts and rollbacks of the stack; 0 if the service has had neither
  * @param since the number of the release's first attempt
  * @param awaited the addresses of the services that the attempt changes. After a rollback, those that it never reached.
+ * @param awaitedIds the IDs that those services had before the attempt. One that has been created since has another ID, and no
+ *     mark, although it has nothing older than this attempt.
  * @param rolledBack whether a rollback has taken the service back
  * @param lifted whether the user has lifted that rollback's hold
  */
-public record ReleaseMark(long number, long since, List<String> awaited, boolean rolledBack, boolean lifted) {
+public record ReleaseMark(long number, long since, List<String> awaited, List<String> awaitedIds, boolean rolledBack, boolean lifted) {
     private static final String OUTPUT = "release";
     private static final SpecReader<ReleaseMark> READER = SpecReader.of(ReleaseMark.class);
 
@@ -29,7 +31,7 @@ public record ReleaseMark(long number, long since, List<String> awaited, boolean
         Entries mark = Entries.NONE
                 .with("number", Values.number(number))
                 .with("since", Values.number(since))
-                .with("awaited", Values.texts(awaited))
+                .with("awaited", Values.texts(awaited)).with("awaited_ids", Values.texts(awaitedIds))
                 .with("rolled_back", Values.bool(rolledBack))
                 .with("lifted", Values.bool(lifted));
         return Entries.NONE.with(OUTPUT, mark);
@@ -46,6 +48,6 @@ public record ReleaseMark(long number, long since, List<String> awaited, boolean
     }
 
     ReleaseMark withLifted() {
-        return new ReleaseMark(number, since, awaited, rolledBack, /* lifted= */ true);
+        return new ReleaseMark(number, since, awaited, awaitedIds, rolledBack, /* lifted= */ true);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.release;
 
+import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
@@ -26,9 +27,15 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
     /**
      * A service in the state.
      *
-     * @param isPending whether an apply has begun to change it, and has failed or was interrupted
+     * @param id its ID in the swarm; empty if its creation has not got that far
+ * @param isPending whether an apply has begun to change it, and has failed or was interrupted
      */
-    public record Member(Address address, Entries spec, ReleaseMark mark, boolean isPending) {
+    public record Member(Address address, Entries spec, String id, ReleaseMark mark, boolean isPending) {
+
+        static Member of(Address address, Entries spec, Entries outputs, boolean isPending) {
+            return new Member(address, spec, ObjectOutputs.of(outputs).id().orElse(""), ReleaseMark.of(outputs), isPending);
+        }
+
 
         public String name() {
             return ObjectNames.dockerName(address);
@@ -48,8 +55,7 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
         return group(state.resources().values().stream()
                 .filter(stored ->
                         stored.address().is(Kinds.SERVICE) && !stored.address().isDeposed())
-                .map(stored -> new Member(
-                        stored.address(), stored.spec(), ReleaseMark.of(stored.outputs()), stored.isPending())));
+                .map(stored -> Member.of(stored.address(), stored.spec(), stored.outputs(), stored.isPending())));
     }
 
     static Collection<ReleaseState> allOf(PlanContext context) {
@@ -66,10 +72,7 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                     Stream<Member> members = context.addresses(Kinds.SERVICE).stream()
                             .filter(service -> !service.isDeposed()
                                     && !context.storedSpec(service).entries().isEmpty())
-                            .map(service -> new Member(
-                                    service,
-                                    context.storedSpec(service),
-                                    ReleaseMark.of(context.storedOutputs(service)),
+                            .map(service -> Member.of(service, context.storedSpec(service), context.storedOutputs(service),
                                     context.isPending(service)));
                     Map<ReleaseSubject, ReleaseState> states = new LinkedHashMap<>();
                     group(members).forEach(state -> states.put(state.subject, state));
@@ -114,16 +117,20 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
     public List<Member> unreached() {
         ReleaseMark latest = latest();
         return services.stream()
-                .filter(service -> latest.awaited().contains(service.address.toString()))
-                .filter(service -> service.mark.number() < latest.number() && !service.isPending)
+                .filter(service -> latest.awaited().contains(service.address.toString()) && !isCreatedSince(latest, service)).filter(service -> service.mark.number() < latest.number() && !service.isPending)
                 .toList();
+    }
+
+    private static boolean isCreatedSince(ReleaseMark attempt, Member service) {
+        return attempt.awaited().contains(service.address.toString()) && !attempt.awaitedIds().contains(service.id);
     }
 
     /** Returns the services that have converged with the latest release, and the jobs that have run for it. */
     public List<Member> reached() {
         long since = Math.max(1, latest().since());
         return services.stream()
-                .filter(service -> service.mark.number() >= since && !service.mark.rolledBack() && !service.isPending)
+                .filter(service -> service.mark.number() >= since || isCreatedSince(latest(), service))
+.filter(service -> !service.mark.rolledBack() && !service.isPending)
                 .toList();
     }
 
@@ -131,8 +138,8 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
     ReleaseMark nextAttempt(List<Address> changed) {
         long number = latest().number() + 1;
         List<String> awaited = changed.stream().map(Address::toString).toList();
-        return new ReleaseMark(
-                number, isWhole() ? number : latest().since(), awaited, /* rolledBack= */ false, /* lifted= */ false);
+        List<String> ids = services.stream().filter(service -> changed.contains(service.address)).map(Member::id).toList();
+return new ReleaseMark(number, isWhole() ? number : latest().since(), awaited, ids, /* rolledBack= */ false, /* lifted= */ false);
     }
 
     /** Returns the mark of a rollback. One that is repeated has the mark of the first. */
@@ -140,16 +147,16 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
         ReleaseMark latest = latest();
         if (latest.rolledBack()) {
             return new ReleaseMark(
-                    latest.number(), latest.since(), latest.awaited(), /* rolledBack= */ true, /* lifted= */ false);
+                    latest.number(), latest.since(), latest.awaited(), latest.awaitedIds(), /* rolledBack= */ true, /* lifted= */ false);
         }
         Set<String> begun = services.stream()
-                .filter(service -> service.mark.number() == latest.number() || service.isPending)
+                .filter(service -> service.mark.number() == latest.number() || service.isPending || isCreatedSince(latest, service))
                 .map(service -> service.address.toString())
                 .collect(Collectors.toSet());
         List<String> neverReached = latest.awaited().stream()
                 .filter(address -> !begun.contains(address))
                 .toList();
         return new ReleaseMark(
-                latest.number() + 1, latest.since(), neverReached, /* rolledBack= */ true, /* lifted= */ false);
+                latest.number() + 1, latest.since(), neverReached, latest.awaitedIds(), /* rolledBack= */ true, /* lifted= */ false);
     }
 }

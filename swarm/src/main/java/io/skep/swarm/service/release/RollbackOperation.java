@@ -1,5 +1,7 @@
 package io.skep.swarm.service.release;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.swarm.service.rules.InitializedDatabases;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.model.Step;
@@ -45,8 +47,8 @@ public record RollbackOperation(
     private static final List<String> FOR_WAITING =
             List.of("mode", "wait", "update", "health", "restart", "schedule", "endpoint_mode");
 
-    private static final NextStep APPLY_EARLIER =
-            NextStep.manual("Restore the earlier release in the topology, and run `skep apply`.");
+    /** The steps end with the apply. A rollback after it would bring back the release that it has replaced. */
+private static final List<NextStep> APPLY_EARLIER = List.of(NextStep.manual("Restore the earlier release in the topology."), NextStep.skep("apply"));
 
     /** Why a service is not rolled back. */
     public enum Staying {
@@ -189,7 +191,14 @@ public record RollbackOperation(
             }
             sequences.add(steps);
         });
-        return ChosenSteps.ofEach(sequences);
+        return ChosenSteps.ofEach(sequences).withWarnings(warnings());
+    }
+
+    private List<Diagnostic> warnings() {
+        List<Diagnostic> warnings = new ArrayList<>();
+        services.forEach((member, rollback) -> warnings.addAll(InitializedDatabases.checkRollback(
+                member.address(), ServiceSpec.of(member.spec()), rollback.variablesWithTheirSecrets())));
+        return warnings;
     }
 
     /** Returns the steps after which the next apply releases the topology's version again. */

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.release;
 
+import java.util.Set;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -61,6 +62,20 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
     /** Returns the names of the variables that go back, or that the kept release did not have. */
     public SortedSet<String> variables() {
         return differing(service -> service.template().env(), variable -> variable.split("=", 2)[0]);
+    }
+
+    /** Returns the {@link #variables}, and those that hold the path of a secret that goes back. */
+    Set<String> variablesWithTheirSecrets() {
+        Set<String> names = variables();
+        SortedSet<String> secrets = files(ContentKind.SECRET);
+        for (String variable : running.template().env()) {
+            String[] parts = variable.split("=", 2);
+            String path = parts[parts.length - 1];
+            if (secrets.contains(path) || secrets.contains(path.replaceFirst("^/run/secrets/", ""))) {
+                names.add(parts[0]);
+            }
+        }
+        return names;
     }
 
     /** Returns the file names of the secrets or configs that go back. */

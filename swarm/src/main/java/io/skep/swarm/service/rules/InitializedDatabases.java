@@ -1,5 +1,6 @@
 package io.skep.swarm.service.rules;
 
+import java.util.ArrayList;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -40,6 +41,26 @@ public final class InitializedDatabases implements PlanCheck {
                 .flatMap(service -> ChangedService.of(context, service).stream())
                 .flatMap(ChangedService::warnings)
                 .toList();
+    }
+
+    /** Warns if a rollback gives a database's first-start variables their earlier values, which the database may no longer accept. */
+    public static List<Diagnostic> checkRollback(Address address, ServiceSpec service, Set<String> variables) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Database database : Database.ALL) {
+            List<String> changed = database.variables().stream()
+                    .flatMap(name -> Stream.of(name, name + "_FILE"))
+                    .filter(variables::contains)
+                    .toList();
+            if (!changed.isEmpty() && !ChangedService.dataSources(service, database).isEmpty()) {
+                warnings.add(ServiceWarnings.FIRST_START_VARIABLE
+                        .about(address, "The rollback gives " + ObjectNames.dockerName(address) + " its earlier " + String.join(", ", changed)
+                                + ", but " + database.name() + " keeps what it has now. If you have changed that in the database,"
+                                + " the services that go back with it will be locked out, and DOWN.")
+                        .withHint("Change it back in the database first, for a password with " + database.remedy()
+                                + ". To keep the new value, do not roll back: restore the earlier image in the topology, and apply."));
+            }
+        }
+        return warnings;
     }
 
     private record ChangedService(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Take a stack or a service back to its last whole release.",
             "Restores the images, variables, configs and secrets of its services and scheduled jobs. Runs no migration, and leaves data as it is.",
-            "-exclude leaves a service as it is. A plain apply leaves the others rolled back, until their definition changes."
+            "-exclude leaves a service as it is. A plain apply leaves the others rolled back, until you release a new version."
         },
         footer = {"  skep rollback shop", "  skep rollback shop -exclude=db", "  skep rollback -lift shop"})
 @UsesFlags({

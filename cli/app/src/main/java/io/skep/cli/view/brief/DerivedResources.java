@@ -35,7 +35,8 @@ public final class DerivedResources {
                     case Change.Delete delete ->
                         isImpliedPackage(delete.address(), delete.before())
                                 || StackValues.isDefaultNetwork(delete.address(), delete.before());
-                    case Change.NoOp _, Change.Update _, Change.Replace _, Change.Forget _ -> false;
+                    case Change.Replace replace -> isImpliedPackage(replace.address(), replace.after());
+case Change.NoOp _, Change.Update _, Change.Forget _ -> false;
                 };
     }
 

@@ -93,8 +93,7 @@ class PlanViewTest {
                 genericHost("a", text("203.0.113.1")), genericHost("b", text("203.0.113.2")), genericHost("c", SECRET));
 
         assertThat(render(plan)).contains("""
-                  # 3 hosts will be created:
-                  #   host.a, host.b, host.c
+                  # 3 hosts will be created: host.a, host.b, host.c
                       + driver   = "generic"
                       + settings = { user = "admin" }
                       + settings.address by host = { a = "203.0.113.1", b = "203.0.113.2",
@@ -122,18 +121,19 @@ class PlanViewTest {
                 update("kept_images.c", entries(), entries(), renewal));
 
         assertThat(render(plan)).contains("""
-                  #   kept_images.a, kept_images.b, kept_images.c
+                  # 3 sets of kept images will be updated in place: kept_images.a,
+                  #   kept_images.b, kept_images.c
                   # (because service.web has a new release)
 
                 """);
     }
 
     @Test
-    void a_note_of_the_impact_that_does_not_fit_gets_its_own_line() {
+    void a_line_of_the_impact_that_does_not_fit_is_wrapped_below_its_heading() {
         Plan plan = withSteps(update("service.redis", SERVICE, SERVICE, difference("image", text("a"), text("b"))));
 
         assertThat(render(plan, PlanDetail.SHORT, TextWidth.ofTerminal(40)))
-                .contains("    service.redis\n      (rolling update: image)\n");
+                .contains("Will keep serving:\n  redis (rolling update; with fewer\n    tasks meanwhile)\n");
     }
 
     @Test
@@ -168,7 +168,7 @@ class PlanViewTest {
         assertThat(render(plan(member))).contains("# firewall_member.web will be created");
         assertThat(render(plan(member, SamplePlans.create("service.redis", SERVICE))))
                 .doesNotContain("firewall_member")
-                .contains("Not shown: defaults and 1 derived resource.", "Plan: 2 to add");
+                .contains("Plan: 1 to add");
     }
 
     @Test
@@ -205,7 +205,7 @@ class PlanViewTest {
     }
 
     @Test
-    void an_update_shows_changed_attributes_and_counts_the_rest() {
+    void an_update_shows_changed_attributes_and_the_full_view_counts_the_rest() {
         Plan plan = withSteps(update(
                 "service.redis",
                 SERVICE,
@@ -217,6 +217,20 @@ class PlanViewTest {
         assertThat(render(plan)).isEqualTo("""
                         skep will perform the following actions:
 
+                          # service.redis will be updated in place
+                              ~ image  = "redis:3.0.6" -> "redis:3.0.7"
+                              ~ labels = {
+                                  + "a.b" = "c"
+                                }
+                              ~ update = {
+                                  ~ delay = "5s" -> "10s"
+                                }
+
+                        Will keep serving: redis (rolling update; with fewer tasks meanwhile)
+                        No data is deleted.
+                        Plan: 0 to add, 1 to change, 0 to destroy.
+                        """);
+        assertThat(render(plan, PlanDetail.FULL, TextWidth.PIPE)).contains("""
                         Services
 
                           # service.redis will be updated in place
@@ -231,14 +245,6 @@ class PlanViewTest {
                                 }
                                 # (2 unchanged attributes hidden)
                             }
-
-                        Impact
-
-                          Services that may restart or stop:
-                            service.redis  (rolling update: image)
-                          Nothing is lost for good.
-
-                        Plan: 0 to add, 1 to change, 0 to destroy.
                         """);
     }
 
@@ -290,23 +296,15 @@ class PlanViewTest {
                 update("service.redis", SERVICE, SERVICE, difference("replicas", number(3), number(4))));
 
         assertThat(render(plan)).endsWith("""
-                Destroyed
-
                   # node.echo will be destroyed
                   # (because it is not in the topology)
 
                   # host.echo will be destroyed
                   # (because it is not in the topology)
-                  - host "echo" {
                       - name = "echo"
-                    }
-
-                Removed from the state
 
                   # network.old will be removed from the state, but will not be destroyed
                   # (because it is gone already)
-
-                Not shown: other values of what is destroyed. To see everything, add -full.
 
                 Plan: 0 to add, 1 to change, 2 to destroy, 1 to forget.
                 """);
@@ -324,14 +322,9 @@ class PlanViewTest {
                 Objects have changed outside of skep
 
                   # service.redis has changed
-                  ~ service "redis" {
                       ~ replicas = 4 -> 7
-                        # (3 unchanged attributes hidden)
-                    }
 
                   # network.showcase has been deleted
-                  - network "showcase" {
-                    }
 
                 No changes. The cluster matches the topology.
                 """);

@@ -239,7 +239,7 @@ class ProgressDisplayTest {
         display.close();
 
         assertThat(takeLines())
-                .containsExactly("hosts h-0, h-1, h-2: note: rebooting each host", "Done: 3 hosts (h-0, h-1, h-2)");
+                .containsExactly("hosts h-0, h-1, h-2: note: rebooting each host");
     }
 
     @Test

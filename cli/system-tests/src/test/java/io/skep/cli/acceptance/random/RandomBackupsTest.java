@@ -169,7 +169,7 @@ class RandomBackupsTest {
                         TASK + "'mv /data/rows /data/live; touch /data/live/rows'",
                         TASK + "'mv /data/live/rows /data'");
                 inTask("touch /data/live/more");
-                assertThat(skep.run("volume", "restore", "db").text()).contains("Lost for good", "/data/live");
+                assertThat(skep.run("volume", "restore", "db").text()).contains("cannot be undone", "/data/live");
                 inTask("rm /data/live/more");
             }
             case PRUNED -> {

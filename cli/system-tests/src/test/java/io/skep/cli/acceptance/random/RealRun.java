@@ -45,7 +45,7 @@ final class RealRun implements AutoCloseable {
     private static final String WAIT_FOR_ELECTION = "Wait, because an election may be in progress";
     private static final String NO_CAPACITY = ServiceWarnings.START_FIRST_BLOCKED.id();
     private static final String STALLED = "An engine that could not record a task";
-    private static final Pattern FORCE = Pattern.compile("docker service update --force (\\w+)");
+    private static final Pattern FORCE = Pattern.compile("(?:docker service update --force |skep restart -service=)(\\w+)");
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
@@ -309,7 +309,7 @@ final class RealRun implements AutoCloseable {
         });
     }
 
-    /** Follows the advice to replace the tasks of a service, if an apply gave it. That advice announces a restart. */
+    /** Replaces the tasks of a service, if an apply has advised that. That advice announces a restart. */
     private void forceAsAdvised(Result result) throws InterruptedException {
         for (String service : FORCE.matcher(result.text())
                 .results()

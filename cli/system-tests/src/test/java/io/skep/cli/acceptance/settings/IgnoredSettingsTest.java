@@ -108,7 +108,7 @@ class IgnoredSettingsTest {
                     .contains(
                             "the file stays, because",
                             "changes made to its content on the host are lost",
-                            "Lost for good")
+                            "cannot be undone")
                     .doesNotContain("edited");
             assertThat(sh(IGNORED)).isEqualTo(before);
             assertThat(sh("cd /srv; stat -c %a text; cat filled managed; test ! -e unused"))
@@ -152,7 +152,7 @@ class IgnoredSettingsTest {
 
         Files.delete(settings);
         assertThat(skep.succeed("plan"))
-                .containsPattern("(?s)Lost for good.*file.acme.*unit.app")
+                .containsPattern("(?s)cannot be undone.*file.acme.*unit.app")
                 .doesNotContain("CANARY");
 
         Files.writeString(settings, blocks.replace("\"skep\"", "\"by hand\\n\""));
@@ -161,7 +161,7 @@ class IgnoredSettingsTest {
                 .doesNotContain("CANARY");
         assertThat(skep.succeed("plan", "-destroy", "-target=file.acme"))
                 .contains("the file stays")
-                .doesNotContain("CANARY", "Lost for good");
+                .doesNotContain("CANARY", "cannot be undone");
         sh("echo 5 > /proc/sys/net/ipv4/tcp_syn_retries");
         assertThat(skep.succeed("apply", "-refresh-only", "-auto-approve"))
                 .contains("by hand")
@@ -172,7 +172,7 @@ class IgnoredSettingsTest {
         Files.delete(settings);
         String removal = skep.succeed("plan", "-out=removal.plan");
         assertThat(removal).doesNotContain("CANARY");
-        assertThat(removal.substring(removal.indexOf("Lost for good")))
+        assertThat(removal.substring(removal.indexOf("cannot be undone")))
                 .contains("file.motd")
                 .doesNotContain("file.acme", "unit.app");
         assertThat(settings.resolveSibling("removal.plan")).content().doesNotContain("CANARY");

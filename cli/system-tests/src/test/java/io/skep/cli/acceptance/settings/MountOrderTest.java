@@ -95,7 +95,7 @@ class MountOrderTest {
 
         sh("touch '/data 1%/file'");
         Files.delete(settings);
-        assertThat(skep.succeed("plan")).containsPattern("(?s)Lost for good.*mount.data");
+        assertThat(skep.succeed("plan")).containsPattern("(?s)cannot be undone.*mount.data");
     }
 
     @Test

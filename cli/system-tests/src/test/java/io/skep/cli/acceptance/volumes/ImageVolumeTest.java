@@ -96,7 +96,7 @@ class ImageVolumeTest {
         example.edit("release = \"2\"", "release = \"3\"");
         writeAndFollowAdvice("blog", "# mount", "mount {");
         writeAndFollowAdvice("site_cms", "# entries", "anonymous_volumes = {");
-        assertThat(run("apply", "-auto-approve")).contains("Nothing is lost").doesNotContain("anonymous");
+        assertThat(run("apply", "-auto-approve")).contains("No data is deleted").doesNotContain("anonymous");
 
         // Swarm removes an ended task's container together with its anonymous volumes.
         shell("docker ps -aqf status=exited | xargs -r docker rm -v; docker volume prune -f");

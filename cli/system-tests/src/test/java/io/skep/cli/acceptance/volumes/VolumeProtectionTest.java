@@ -160,8 +160,8 @@ class VolumeProtectionTest {
 
         example.edit("# another mount", "mount { target = \"/data/db/\" }");
         assertThat(apply())
-                .contains("Lost for good: service.ledger: the anonymous volume at /data/db")
-                .doesNotContain("declares the VOLUME", "Nothing is lost");
+                .contains("cannot be undone: ledger: the anonymous volume at /data/db")
+                .doesNotContain("declares the VOLUME", "No data is deleted");
         shell("alpha", "docker exec " + TASK + " sh -c 'echo 44 > /data/db/rows'");
         assertThat(run("status") + run("plan")).doesNotContain("anonymous");
     }

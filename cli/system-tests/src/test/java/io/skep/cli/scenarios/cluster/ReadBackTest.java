@@ -29,8 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("long")
 class ReadBackTest extends FleetFixture {
 
-    private static final String WITHIN = "Restarted, moved or removed, within the plan's impact:";
-    private static final String BEYOND = "Happened during this apply, although the plan's impact did not name it:";
+    private static final String WITHIN = "What happened:";
+    private static final String BEYOND = "Happened during this apply, although the plan did not say so:";
     private static final String UNRELATED = "Changed meanwhile, with no sign that this apply caused it:";
     private static final String OUT_OF_SERVICE = "Still out of service:";
     private static final String NEW_LOG_DRIVER = "engine { log_driver = \"local\" }";
@@ -191,7 +191,7 @@ class ReadBackTest extends FleetFixture {
 
         assertThat(afterPlan(output(
                         ExitCode.PARTIAL.number(), "apply", "-auto-approve", "-parallelism=1", "-replace=host.b")))
-                .containsSubsequence("Losses held back", "host.b");
+                .containsSubsequence("Not deleted, because", "host.b");
 
         refused = (_, _) -> false;
         assertThat(afterPlan(succeed("apply", "-auto-approve", "-replace=host.b")))
@@ -206,7 +206,7 @@ class ReadBackTest extends FleetFixture {
 
         assertThat(afterPlan(succeed("apply", "-auto-approve")))
                 .containsSubsequence(
-                        WITHIN, "service web: 2 tasks restarted on a", "Could not be read back:", "engine on c");
+                        WITHIN, "service web: 2 tasks restarted on a", "Could not be checked afterward:", "engine on c");
     }
 
     @Test
@@ -218,20 +218,20 @@ class ReadBackTest extends FleetFixture {
 
         assertThat(succeed("plan"))
                 .containsSubsequence(
-                        "host.b: ledger  (stopped with the engine", "Lost for good:", "host.b: container scratch")
+                        "host.b: ledger  (stopped with the engine", "cannot be undone:", "host.b: container scratch")
                 .doesNotContain("bystander");
         assertThat(succeed("plan", "-json"))
                 .contains("{\"name\":\"scratch\",\"effect\":\"auto_remove\"}", "\"kind\":\"containers\"");
         assertThat(succeed("plan", "-refresh=false"))
                 .containsSubsequence("Hosts that were not read:", "host.b")
-                .doesNotContain("Nothing is lost");
+                .doesNotContain("No data is deleted");
     }
 
     @Test
     void the_containers_on_a_deleted_machine_are_lost() {
         run("c", "ledger", false);
 
-        assertThat(succeed("plan", "-destroy")).containsSubsequence("Lost for good:", "host.c: container ledger");
+        assertThat(succeed("plan", "-destroy")).containsSubsequence("cannot be undone:", "host.c: container ledger");
     }
 
     private static String afterPlan(String output) {

@@ -170,7 +170,7 @@ class CommandsTest extends FakeFleetFixture {
                 .contains("thing.b: Make thing.b: failed after 0.0s\n  fleet: make thing.b was refused\n")
                 .endsWith("""
                         Failed after 0.0s. Steps: 2 completed, 1 failed, 1 not started.
-                        Completed steps are in the state.
+                        The steps that completed are in the state.
                         """);
         assertThat(result.err()).isEqualTo("Next step:\n  skep -chdir=HERE apply\n");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();

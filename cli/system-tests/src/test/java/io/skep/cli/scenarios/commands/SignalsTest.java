@@ -69,7 +69,7 @@ public class SignalsTest {
         waitFor("Stopping.");
         sendSignal("INT");
 
-        assertThat(readRemainingOutput()).contains("Completed steps are in the state.");
+        assertThat(readRemainingOutput()).contains("The steps that completed are in the state.");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
         start("state", "list");
         assertThat(readRemainingOutput()).isEqualTo("nap.a");

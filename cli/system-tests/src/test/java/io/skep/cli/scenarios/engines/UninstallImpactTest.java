@@ -29,7 +29,7 @@ class UninstallImpactTest extends FleetFixture {
                 .containsSubsequence(
                         "Engines uninstalled: host.alpha",
                         "Standalone containers that are interrupted: host.alpha: notes",
-                        "Lost for good: host.alpha: container import-job")
+                        "cannot be undone: host.alpha: container import-job")
                 .doesNotContain("Engines restarted", "gone with the engine");
     }
 

@@ -80,36 +80,32 @@ class PlanImpactTest extends FleetFixture {
         ExpectedWarnings.assertRaised(ClusterWarnings.BRIDGE_NETWORK_RESTART, plan);
         assertThat(plan)
                 .contains("cannot be managed while its one manager is down")
-                .doesNotContain("only manager", "margin");
+                .doesNotContain("only manager", "may fail");
         assertThat(succeed("show", "saved"))
-                .contains("Engines restarted without a drain:\n    host.solo")
+                .contains("Engines restarted without a drain: host.solo")
                 .doesNotContain("Nodes drained", "drained first");
         assertThat(succeed("apply", "saved")).contains("solo is the only node, so it is not drained");
 
         writeTopology(topology.replace("role =", "availability = \"drain\"\n role ="));
-        assertThat(succeed("plan")).contains("1. solo  (stays drained)", "Engines restarted without a drain");
+        assertThat(succeed("plan")).contains("solo (stays drained)", "Engines restarted without a drain");
     }
 
     @Test
     void an_upgrade_lists_the_drains_in_the_order_of_the_apply() throws IOException {
         assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-out=next.plan"))
                 .contains("""
-                Impact
-
-                  Nodes drained, in this order:
-                    1. worker-3  (engine restart)
-                    2. worker-0, worker-1  (engine restart)
-                    3. worker-2, worker-4  (engine restart)
-                    4. worker-5  (engine restart)
-                    5. bravo  (engine restart)
-                    6. charlie  (engine restart)
-                    7. alpha  (engine restart)
-                  Services that may restart or stop:
-                    service.admin, service.db, service.web  (tasks on nodes that go out of service)
-                  Data that may be left behind on a node:
-                    service.db: data  (a new task may start without it)
-                  Lowest quorum margin is 0 (2 of 3 managers reachable; no other may fail):
-                """, "on bravo  (first at this step)\n\nWarning: ", "\n\nPlan: 0 to add");
+                Nodes drained, in this order:
+                  1. worker-3 (engine restart)
+                  2-3. worker-0, worker-1, worker-2, worker-4 (engine restart; 2 at a time)
+                  4. worker-5 (engine restart)
+                  5-7. bravo, charlie, alpha (engine restart; 1 at a time)
+                While only 2 of 3 managers are up, no other may fail.
+                May be down: web (briefly, if it has to move to another node)
+                WILL BE DOWN: admin, db (briefly, until started on another node)
+                Data that may be left behind on a node:
+                  db: data (a new task may start without it)
+                Plan: 0 to add, 9 to change, 0 to destroy.
+                """);
 
         JsonNode impact = JsonMapper.shared()
                 .readTree(succeed("show", "-json", "next.plan"))
@@ -128,15 +124,15 @@ class PlanImpactTest extends FleetFixture {
 
         assertThat(plan(upgrade))
                 .contains("""
-                          # 9 engines will be updated in place:
-                          #   engine.manager["alpha", "bravo", "charlie"], engine.worker[0..5]
-                          ~ engine "*" {
-                        """, "# 9 nodes will be updated in place:", "because its engine changes version", "add -full")
+                          # 9 engines will be updated in place: engine.manager["alpha", "bravo",
+                          #   "charlie"], engine.worker[0..5]
+                              ~ version = "27.5" -> "28.5"
+                        """).doesNotContain("nodes will be updated")
                 .contains("1-6. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5"
-                        + "  (engine restart; 6 nodes, 1 at a time)\n    7. bravo  (engine restart)\n");
+                        + " (engine restart; 1 at a time)\n  7-9. bravo");
         assertThat(plan(upgrade, "-full"))
-                .contains("# engine.worker[5] will be updated in place", "8. charlie  (engine restart)")
-                .doesNotContain("9 engines", "add -full");
+                .contains("# engine.worker[5] will be updated in place", "8. charlie (engine restart)", "# node.worker[5] will be updated in place", "because its engine changes version", "on bravo (first at this step)")
+                .doesNotContain("9 engines");
     }
 
     @Test
@@ -144,7 +140,7 @@ class PlanImpactTest extends FleetFixture {
         String labels = "{\n role = \"worker\"\n labels = { rack = count.index == 2 ? \"b\" : \"a\" }\n}";
 
         assertThat(plan(TOPOLOGY.replace("{ role = \"worker\" }", labels)))
-                .contains("#   node.worker[0..1, 3..5]\n", "# node.worker[2] will be updated in place");
+                .contains(": node.worker[0..1, 3..5]\n", "# node.worker[2] will be updated in place");
     }
 
     @Test
@@ -154,7 +150,7 @@ class PlanImpactTest extends FleetFixture {
         succeed("apply", "-auto-approve");
 
         assertThat(plan(larger.replace("27.5", "28.5")))
-                .contains("worker-5, 2 more, worker-8  (engine restart; 9 nodes, 1 at a time)\n    10. bravo");
+                .contains("worker-5, 2 more, worker-8 (engine restart; 9 nodes, 1 at a time)\n  10-12. bravo");
     }
 
     @Test
@@ -162,10 +158,10 @@ class PlanImpactTest extends FleetFixture {
         succeed("stop", "charlie", "-auto-approve");
 
         assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
-                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+                .contains("While only 2 of 3 managers are up, no other may fail");
         assertThat(plan(TOPOLOGY.replace("27.5", "28.5")))
                 .as("the plan starts the manager before it takes another out of service")
-                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+                .contains("While only 2 of 3 managers are up, no other may fail");
     }
 
     @Test
@@ -173,7 +169,7 @@ class PlanImpactTest extends FleetFixture {
         world.stopEngine("charlie");
 
         assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
-                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+                .contains("While only 2 of 3 managers are up, no other may fail");
     }
 
     @Test
@@ -183,13 +179,10 @@ class PlanImpactTest extends FleetFixture {
 
     @Test
     void removing_a_worker_loses_its_disks_and_local_volumes() throws IOException {
-        assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5"))).contains("""
-                    1. worker-5  (removal)
-                  Services that may restart or stop:
-                    service.db, service.web  (tasks on nodes that go out of service)
-                  Lost for good:
-                    host.worker[5]  (the machine and its disks)
-                    service.db: data  (any data in these local volumes on those machines)
+        assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5"))).contains("worker-5 (removal)", """
+                This deletes data, which cannot be undone:
+                  db: data (any data in these local volumes on the deleted machines)
+                  worker-5 (the machine and its disks)
                 """);
     }
 
@@ -201,34 +194,34 @@ class PlanImpactTest extends FleetFixture {
                         .replace("node.role==worker", "node.role!=manager")
                         .replace("\"admin:1\"", "\"admin:1\"\nmode = \"global\"")))
                 .contains("""
-                            service.admin  (replaced, and down in between)
-                            service.web  (rolling update: image)
-                            service.db  (new constraints: a task stays if its node qualifies)
+                        Will keep serving: web (rolling update; with fewer tasks meanwhile)
+                        May be down: db (briefly, if it has to move to another node)
+                        WILL BE DOWN: admin (until created again)
                         """);
     }
 
     @Test
     void a_replaced_manager_lowers_the_margin_and_a_partial_plan_states_none() throws IOException {
         assertThat(plan(TOPOLOGY, "-replace=host.manager[\"bravo\"]"))
-                .contains("1. bravo  (replacement)", "Lowest quorum margin is 0 (2 managers instead of 3");
+                .contains("bravo (replacement)", "At its smallest, the swarm has 2 managers, of which none may fail");
         assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-full", "-target=engine.worker[0]"))
-                .contains("Impact", "worker")
-                .doesNotContain("quorum margin");
+                .contains("Nodes drained", "worker")
+                .doesNotContain("may fail");
     }
 
     @Test
     void a_manager_that_is_down_does_not_count_toward_the_margin() throws IOException {
         world.vanish("charlie");
 
-        assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28"))).contains("Lowest quorum margin is 0 (2 of ");
+        assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28"))).contains("While only 2 of 3 managers are up");
     }
 
     @Test
     void a_margin_that_stays_is_shown_only_in_the_full_view() throws IOException {
         String release = TOPOLOGY.replace("nginx:1.27", "nginx:1.28");
 
-        assertThat(plan(release)).doesNotContain("quorum", "symbols");
-        assertThat(plan(release, "-full")).contains("margin is 1 (3 of 3 managers reachable; 1 more may fail).");
+        assertThat(plan(release)).doesNotContain("may fail", "symbols");
+        assertThat(plan(release, "-full")).contains("The swarm has 3 managers, of which 1 may fail.");
     }
 
     @Test
@@ -239,14 +232,16 @@ class PlanImpactTest extends FleetFixture {
         succeed("apply", "-auto-approve");
 
         assertThat(plan(named, "-replace=host.worker[0]"))
-                .contains("1. worker-1 (host.worker[0])  (replacement)")
+                .contains("worker-1 (host.worker[0]) (replacement)")
+.doesNotContain("node.worker[0]");
+assertThat(plan(named, "-replace=host.worker[0]", "-full"))
                 .contains("# node.worker[0] must be replaced\n  # (because its host is replaced)\n\n");
     }
 
     @Test
     void a_teardown_groups_the_managers_and_repeats_no_reason() throws IOException {
         assertThat(plan(TOPOLOGY, "-destroy"))
-                .contains("# 3 hosts will be destroyed:")
+                .contains("  - host.manager[\"alpha\", \"bravo\", \"charlie\"], host.worker[0..5]\n")
                 .doesNotContain("(because");
     }
 
@@ -254,9 +249,9 @@ class PlanImpactTest extends FleetFixture {
     void a_teardown_loses_the_swarm() throws IOException {
         assertThat(plan(TOPOLOGY, "-destroy"))
                 .contains(
-                        "host.manager[\"alpha\", \"bravo\", \"charlie\"], host.worker[0..5]  (9 machines and their disks)")
-                .contains("swarm.cluster  (its Raft data", "service.admin, service.db, service.web  (removed)")
-                .doesNotContain("quorum margin");
+                        "host.manager[\"alpha\", \"bravo\", \"charlie\"], host.worker[0..5] (9 machines and their disks)")
+                .contains("the swarm (its Raft data", "Will be stopped and removed: admin, db, web")
+                .doesNotContain("may fail");
     }
 
     private String plan(String topology, String... flags) throws IOException {

@@ -61,8 +61,8 @@ class ServiceOutlookTest extends FleetFixture {
             ''                                          | down        | stops_first
             update { order = "start-first" }            | serving     | starts_first
             replicas = 2                                | serving     | rolls
-            replicas = 2  update { parallelism = 2 }    | down        | stops_first
-            replicas = 3  update { parallelism = 0 }    | down        | stops_first
+            replicas = 2; update { parallelism = 2 }    | down        | stops_first
+            replicas = 3; update { parallelism = 0 }    | down        | stops_first
             mode = "global"                             | serving     | rolls
             replicas = 0                                | not_serving | idle
             mode = "replicated-job"                     | not_serving | job_runs
@@ -122,14 +122,12 @@ class ServiceOutlookTest extends FleetFixture {
     @Test
     void a_command_counts_on_the_extra_tasks_that_its_flag_asks_for() throws IOException {
         deploy(THREE_HOSTS, "start-first", "mode = \"replicated\"");
-        String host = JsonMapper.shared()
-                .readTree(skep.run("ps", "-json", "app").out().lines().toList().getLast())
-                .at("/tasks/0/node")
-                .asString();
+        String host = hostOfTask();
 
-        assertThat(declined("drain", host)).contains("WILL BE DOWN: app");
-        assertThat(declined("drain", "-surge=all", host)).contains("Will keep serving: app");
-    }
+assertThat(output(0, "drain", "-surge=all", host)).contains("Will keep serving: app");
+succeed("activate", host);
+assertThat(output(0, "drain", hostOfTask())).contains("WILL BE DOWN: app");
+}
 
     @Test
     void scaling_to_zero_is_an_outage_and_scaling_down_is_none() throws IOException {
@@ -142,8 +140,8 @@ class ServiceOutlookTest extends FleetFixture {
     }
 
     private void deploy(String hosts, String surge, String settings) throws IOException {
-        writeTopology(TOPOLOGY.formatted(hosts, surge, settings));
-        succeed("apply", "-auto-approve");
+        writeTopology(TOPOLOGY.formatted(hosts, surge, settings.replace(";", "\n")));
+succeed("apply", "-auto-approve");
     }
 
     private JsonNode outlook(String... flags) {
@@ -161,7 +159,11 @@ class ServiceOutlookTest extends FleetFixture {
                 .containsExactly(availability, reason);
     }
 
-    private long fewestTasksDuring(String... command) {
+    private String hostOfTask() {
+ return JsonMapper.shared().readTree(skep.run("ps", "-json", "app").out().lines().toList().getLast()).at("/tasks/0/node").asString();
+}
+
+private long fewestTasksDuring(String... command) {
         isWatching = true;
         succeed(command);
         return fewestTasks.get();

@@ -77,7 +77,7 @@ class TaskImpactTest extends FleetFixture {
                 .isEqualTo("[{\"address\":\"service.db\",\"volumes\":[\"data\"]}]");
         String applied = output(0, "apply", "-auto-approve", "-var", variable);
         ExpectedWarnings.assertRaised(VolumeWarnings.DATA_LEFT_BEHIND, applied);
-        assertThat(applied).contains("service.db: data").doesNotContain("Nothing is lost");
+        assertThat(applied).contains("service.db: data").doesNotContain("No data is deleted");
         assertThat(hostsOf("db")).containsExactly("w1");
     }
 

@@ -98,7 +98,7 @@ class ProviderViewsTest {
         assertThat(project.run(0, "plan", "-concise"))
                 .contains(
                         "-/+ fake_object.a  (name)",
-                        "Lost for good:\n    fake_object.a  (skep cannot know what it holds");
+                        "cannot be undone:\n    fake_object.a  (skep cannot know what it holds");
         assertThat(project.run(0, "plan", "-destroy", "-json"))
                 .contains("\"kind\":\"provider_resource\"", "\"remove\":1");
     }

@@ -34,7 +34,7 @@ class SwarmCommandImpactTest extends FleetFixture {
                 .containsSubsequence(
                         "Engines restarted without a drain: host.m[1]",
                         "Lowest quorum margin is 0",
-                        "Lost for good: host.m[1]: container import-job",
+                        "cannot be undone: host.m[1]: container import-job",
                         "archive its Raft log",
                         "Check the services",
                         "engine on m-1 restarted",

@@ -94,7 +94,7 @@ class WayBackTest extends FleetFixture {
     void a_removed_volume_stays_as_an_old_copy_and_returns_with_its_block() throws IOException {
         assertThat(apply(HOSTS))
                 .contains("way back to their data: volume.db: an old copy on b (it has no backups)")
-                .contains("Nothing is lost for good");
+                .contains("No data is deleted");
         assertThat(run(0, "volume list")).contains("db.old-1 b 4 B");
         assertThat(run(0, "volume list -json")).contains("\"name\":\"db.old-1\",\"volume\":\"db\"");
 
@@ -121,7 +121,7 @@ class WayBackTest extends FleetFixture {
         world.write("b", SimulatedVolumes.dataFile("db"), "later");
 
         assertThat(run(1, "volume restore db -copy=db.old-1"))
-                .contains("service.pg (paused for its volume)", "-auto-approve");
+                .contains("WILL BE DOWN: pg (while its volume is copied or replaced)", "-auto-approve");
         run(0, "volume restore db -copy=db.old-1 -auto-approve");
         assertThat(data("b", "db")).contains("rows");
         assertThat(data("b", "db.old-2")).contains("later");
@@ -197,7 +197,7 @@ class WayBackTest extends FleetFixture {
     void the_flag_erases_at_once() throws IOException {
         writeTopology(HOSTS);
         assertThat(run(0, "apply -erase-volumes -auto-approve"))
-                .contains("Lost for good: volume.db (the data; no way back, because it has no backups)");
+                .contains("cannot be undone: volume.db (it has NO BACKUP)");
         assertThat(data("b", "db")).isEmpty();
         assertThat(data("b", "db.old-1")).isEmpty();
     }
@@ -263,10 +263,10 @@ class WayBackTest extends FleetFixture {
         writeTopology(BACKED_UP.replace("daily = 7", "daily = 2"));
         assertThat(run(0, "plan -out=next.plan"))
                 .contains("keep is shorter: backup.db: 00000001 (2020-01-01T00:00:00Z) backup.db: 00000002 (")
-                .contains("Lost for good: backup.db (2 of 3 snapshots, at the next backup)");
+                .contains("cannot be undone: backup.db (2 of 3 snapshots, at the next backup)");
         assertThat(run(0, "show -json next.plan")).contains("\"kind\":\"snapshots\"", "\"id\":\"00000002\"");
         writeTopology(BACKED_UP.replace("daily = 7", "daily = 5"));
-        assertThat(run(0, "plan")).contains("none yet", "Nothing is lost for good");
+        assertThat(run(0, "plan")).contains("none yet", "No data is deleted");
         writeTopology(BACKED_UP.replace("daily = 7", "daily = 9, weekly = 1"));
         assertThat(run(0, "plan")).doesNotContain("keep is shorter");
     }

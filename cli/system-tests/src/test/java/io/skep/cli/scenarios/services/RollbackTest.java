@@ -1,5 +1,9 @@
 package io.skep.cli.scenarios.services;
 
+import java.util.Map;
+import io.skep.cli.terminal.ExitCode;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
@@ -128,6 +132,58 @@ class RollbackTest extends FleetFixture {
     }
 
     @Test
+    void a_release_that_adds_a_service_is_whole() throws IOException {
+        editCompose("worker:1", "worker:2");
+        editCompose("services:", "services:\n  admin:\n    image: admin:2");
+        apply();
+        assertThat(status()).doesNotContain("half done");
+        editCompose("worker:2", "worker:3");
+        editCompose("admin:2", "admin:3");
+        apply();
+
+        rollBack();
+
+        assertThat(images("worker", "admin")).containsExactly("worker:2", "admin:2");
+    }
+
+    @Test
+    void a_release_stays_whole_when_one_of_its_services_is_created_again() throws IOException {
+        editCompose("worker:1", "worker:2");
+        editCompose("web:1", "web:2");
+        apply();
+        succeed("apply", "-auto-approve", "-replace=service.shop_web");
+        editCompose("worker:2", "worker:3");
+        apply();
+
+        rollBack();
+
+        assertThat(images("web", "worker")).containsExactly("web:2", "worker:2");
+    }
+
+    @Test
+    void a_failed_migration_that_changed_no_service_gets_no_offer_of_a_rollback() throws IOException {
+        swarm().crashes("migrate:2", "no such table");
+        editCompose("migrate:1", "migrate:2");
+
+        assertThat(unwrappedOutput(ExitCode.JOB_FAILED.number(), "apply", "-auto-approve")).doesNotContain("rollback shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRES_PASSWORD: \"${TOKEN}\"", "POSTGRES_PASSWORD_FILE: /run/secrets/token"})
+    void an_earlier_password_of_a_database_is_a_hazard(String variable) throws IOException {
+        editCompose("[\"data:/data\"]", "[\"data:/var/lib/postgresql/data\"]\n    secrets: [token]\n    environment: { " + variable + " }");
+        skep = skep.with(Map.of("TOKEN", "first-token-value"));
+        apply();
+        skep = skep.with(Map.of("TOKEN", "second-token-value"));
+        write("token.txt", "second-token-value");
+        apply();
+
+        assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve", "-strict"))
+                .contains("first-start-variable-changed", "its earlier POSTGRES_PASSWORD")
+                .doesNotContain("token-value");
+    }
+
+    @Test
     void a_release_that_converged_goes_back_with_its_variables_and_can_be_released_again() throws IOException {
         editCompose("\"off\"", "\"on\"");
         apply();
@@ -198,6 +254,13 @@ class RollbackTest extends FleetFixture {
         succeed("rollback", "shop", "-auto-approve", "-strict", "-exclude=db");
         assertThat(images("db", "worker")).containsExactly("db:2", "worker:1");
         ExpectedWarnings.assertRaised(ServiceWarnings.RELEASE_HELD, output(0, "plan"));
+    }
+
+    @Test
+    void a_refused_rollback_advises_an_apply_and_no_second_rollback() {
+        assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve"))
+                .containsPattern("Restore the earlier release in the topology. skep \\S+ apply")
+                .doesNotContain("Run the command again");
     }
 
     @Test

@@ -258,12 +258,12 @@ class FirewallTest extends FleetFixture {
         assertThat(unwrappedOutput(0, "plan"))
                 .contains("Ports in use that a firewall closes: host.worker[\"w1\"]: 5432/tcp of program postgres"
                         + " host.worker[\"w1\"]: 8082/tcp of container legacy-db"
-                        + " host.worker[\"w1\"]: 8101-8103/udp of service turn Nothing is lost");
+                        + " host.worker[\"w1\"]: 8101-8103/udp of service turn No data is deleted");
         apply();
 
         writeFirewall(FIREWALL.replace("\"80\", ", ""));
         assertThat(unwrappedOutput(0, "plan"))
-                .contains("firewall closes: host.worker[\"w1\"]: 80/tcp of program nginx Nothing is lost");
+                .contains("firewall closes: host.worker[\"w1\"]: 80/tcp of program nginx No data is deleted");
         assertThat(unwrappedOutput(0, "plan", "-refresh=false")).contains("host.m1 (not read, so any port");
     }
 

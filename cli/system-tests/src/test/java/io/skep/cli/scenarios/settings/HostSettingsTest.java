@@ -115,7 +115,7 @@ class HostSettingsTest {
         fleet.runSuccessfully("apply", "-auto-approve", "-refresh-only");
         fleet.edit(ignoring, "");
 
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("CANARY", "Lost for good");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("CANARY", "cannot be undone");
 
         assertThat(fleet.world.file("m", "/f")).contains("CANARY");
     }
@@ -264,7 +264,7 @@ class HostSettingsTest {
                 """);
         assertThat(fleet.runSuccessfully("plan", "-replace=host.w[0]")).doesNotContain("the bind mount");
         assertThat(fleet.runSuccessfully("plan", "-replace=host.storage"))
-                .containsSubsequence("Lost for good", "/media/photos", "storage");
+                .containsSubsequence("cannot be undone", "/media/photos", "storage");
 
         fleet.edit("count = 2", "count = 1");
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))

@@ -61,7 +61,7 @@ class AnonymousVolumesTest extends FleetFixture {
 
         TaskWrites.write(world, "cms", "/uploads");
 
-        assertThat(unwrappedOutput(0, "plan")).contains(LOSS, HAZARD).doesNotContain("Nothing is lost");
+        assertThat(unwrappedOutput(0, "plan")).contains(LOSS, HAZARD).doesNotContain("No data is deleted");
     }
 
     @Test
@@ -121,7 +121,7 @@ class AnonymousVolumesTest extends FleetFixture {
 
         write("kept.hcl", TaskWrites.advised(advice, "volume \""));
         edit("# more", TaskWrites.advised(advice, addition));
-        assertThat(succeed("plan", "-out=saved.plan")).doesNotContain("Warning", "Lost for good");
+        assertThat(succeed("plan", "-out=saved.plan")).doesNotContain("Warning", "cannot be undone");
         succeed("apply", "saved.plan");
 
         String source = new SwarmService(swarm().objects("services").getFirst())

@@ -50,8 +50,8 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(run(0, ON_BRAVO, "plan", "-out=next.plan"))
                 .contains(
                         "volume.db: alpha -> bravo; pauses service.db (4 B)",
-                        "service.db (paused for its volume)",
-                        "Nothing is lost for good")
+                        "WILL BE DOWN: db (while its volume is copied or replaced)",
+                        "No data is deleted")
                 .doesNotContain("Warning");
         assertThat(run(0, ON_BRAVO, "apply", "next.plan")).contains("alpha keeps its old copy as the volume db.old-1");
 
@@ -234,7 +234,7 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(run(REFUSED, TOPOLOGY.replace("volume \"db\" {", "volume \"data\" { name = \"db\" "), "plan"))
                 .contains("moved { from = volume.db to = volume.data }");
         assertThat(run(0, unused, "apply", "-auto-approve", "-erase-volumes"))
-                .contains("Lost for good: volume.db (the data;");
+                .contains("cannot be undone: volume.db (the data;");
 
         assertThat(world.file("alpha", DATA)).isEmpty();
     }

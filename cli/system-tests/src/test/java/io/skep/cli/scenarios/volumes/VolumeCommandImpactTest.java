@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The {@code volume} commands have the impact and the read-back of any other plan, and apply no pending edit. */
 @Tag("long")
 class VolumeCommandImpactTest extends FleetFixture {
-    private static final String PAUSE = "service.db (paused for its volume)";
+    private static final String PAUSE = "WILL BE DOWN: db (while its volume is copied or replaced)";
     private static final String TOPOLOGY = """
             variable "password" { sensitive = true }
             host "a" {
@@ -89,7 +89,7 @@ class VolumeCommandImpactTest extends FleetFixture {
         endsTasks = true;
 
         assertThat(unwrappedOutput(0, "volume", "backup", "db"))
-                .contains("within the plan's impact: service db: 1 task")
+                .contains("What happened: service db: 1 task")
                 .doesNotContain("Changed meanwhile");
     }
 
@@ -120,7 +120,7 @@ class VolumeCommandImpactTest extends FleetFixture {
     void an_erased_copy_is_lost_for_good() {
         succeed("volume", "restore", "db", "-auto-approve");
 
-        assertThat(unwrappedOutput(1, "volume", "erase", "db.old-1")).contains("Lost for good: host.b: db.old-1");
+        assertThat(unwrappedOutput(1, "volume", "erase", "db.old-1")).contains("cannot be undone: host.b: db.old-1");
         assertThat(succeed("volume", "erase", "db.old-1", "-auto-approve", "-json"))
                 .contains("{\"address\":\"host.b\",\"kind\":\"old_copies\",\"volumes\":[\"db.old-1\"]}");
     }

@@ -124,7 +124,7 @@ class VolumeMountsTest extends FleetFixture {
                         "runs on alpha and writes to a volume named db there, but volume.db is on charlie",
                         "set host = host.m[\"alpha\"] in the volume's block, and apply with -replace=volume.db",
                         "Data that may be left behind on a node: service.db: db")
-                .doesNotContain("Nothing is lost");
+                .doesNotContain("No data is deleted");
 
         String advised = topology.replace("charlie", "alpha");
         run(0, advised, "apply", "-auto-approve", "-replace=volume.db");
@@ -143,9 +143,9 @@ class VolumeMountsTest extends FleetFixture {
         ExpectedWarnings.assertRaised(VolumeWarnings.START_FIRST, plan);
         assertThat(plan)
                 .contains("Old and new task share a volume", "Services whose data may be corrupted: service.db")
-                .doesNotContain("Nothing is lost");
+                .doesNotContain("No data is deleted");
         assertThat(run(0, updated.replace("target =", "read_only = true  target ="), "plan"))
-                .contains("Nothing is lost")
+                .contains("No data is deleted")
                 .doesNotContain("share a volume");
     }
 

@@ -277,10 +277,10 @@ public final class ImpactView {
         List<Item> items = new ArrayList<>();
         for (VolumeImpact volume : impact.volumes()) {
             if (volume.snapshot().isEmpty()) {
-                String pauses = volume.services().isEmpty() ? "" : "; pauses " + String.join(", ", volume.services());
+                
                 String size = volume.bytes().map(Wording::bytes).orElse("size not known");
                 String outage = volume.parked() ? "; the services are down until the last move" : "";
-                items.add(new Item(route(volume, index) + pauses, size + outage));
+                items.add(new Item(route(volume, index), size + outage));
             }
         }
         return items;
@@ -334,7 +334,7 @@ public final class ImpactView {
         } else if (lowest.reachable() == lowest.managers()) {
             boolean shrinks = lowest.managers() < quorum.before().managers();
             return Topic.plain(
-                    "The swarm " + (shrinks ? "shrinks to " : "has ") + Wording.count(lowest.managers(), "manager")
+                    (shrinks ? "At its smallest, the swarm has " : "The swarm has ") + Wording.count(lowest.managers(), "manager")
                             + ", of which " + (lowest.margin() == 0 ? "none" : lowest.margin()) + " may fail",
                     items);
         }

@@ -1,5 +1,6 @@
 package io.skep.cli.view.plan.summary;
 
+import io.skep.swarm.warning.ServiceWarnings;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
@@ -34,9 +35,8 @@ public final class PlanConclusion {
         }
         String omitted = OmissionsView.render(plan.omissions(), style, width);
         if (plan.isEmpty()) {
-            String sentence = plan.omissions().isEmpty()
-                    ? style.bold(style.green(NO_CHANGES))
-                    : width.wrapMessage(style.bold(withoutActions(plan.omissions())));
+            String sentence = plan.omissions().isEmpty() && !isHeld(plan) ? style.bold(style.green(NO_CHANGES))
+                    : width.wrapMessage(style.bold(withoutActions(plan)));
             return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             return accepted
@@ -51,7 +51,7 @@ public final class PlanConclusion {
     /** Returns the sentence that sums up a plan. */
     public static String sentence(Plan plan, ResourceTypes types, PlanDetail detail) {
         if (plan.isEmpty()) {
-            return withoutActions(plan.omissions());
+            return withoutActions(plan);
         }
         return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
                 ? REFRESH_ONLY
@@ -59,7 +59,8 @@ public final class PlanConclusion {
     }
 
     /** The sentence has no name in it, because Markdown shows it unescaped. */
-    private static String withoutActions(Omissions omissions) {
+    private static String withoutActions(Plan plan) {
+Omissions omissions = plan.omissions();
         if (!omissions.deferred().isEmpty()) {
             return "Nothing to apply now, and "
                     + Wording.count(omissions.deferred().size(), "change") + " deferred.";
@@ -67,10 +68,13 @@ public final class PlanConclusion {
             return "Nothing to apply now, but "
                     + Wording.count(omissions.silentHosts().size(), "host") + " could not be checked.";
         }
-        return omissions.unselected().isEmpty()
-                ? NO_CHANGES
+        return omissions.unselected().isEmpty() ? (isHeld(plan) ? "No changes. A rollback holds back a part of the topology." : NO_CHANGES)
                 : "No changes. -target or -exclude leaves out "
                         + Wording.count(omissions.unselected().size(), "other change") + ".";
+    }
+
+    private static boolean isHeld(Plan plan) {
+        return plan.warnings().stream().anyMatch(ServiceWarnings.RELEASE_HELD::matches);
     }
 
     private static String movingTags(Plan plan, TextWidth width) {

@@ -71,7 +71,7 @@ final class ServiceImpactView {
         ServiceImpact service = outlook.service();
         return outlook.fates().stream()
                 .filter(fate -> fate.availability() == outlook.availability())
-                .map(fate -> new Story(during(fate, service), note(fate, service)))
+                .limit(outlook.availability() == Availability.DOWN ? Long.MAX_VALUE : 1).map(fate -> new Story(during(fate, service), note(fate, service)))
                 .toList();
     }
 
@@ -103,10 +103,10 @@ final class ServiceImpactView {
             case SCALED_DOWN -> "with fewer replicas";
             case MAY_MOVE_WITH_GAP -> "briefly, if it has to move to another node";
             case UNKNOWN -> "its tasks may restart or stop";
-            case STOPS_FIRST -> "briefly: its " + rollingUpdate(service) + " stops old tasks first";
-            case MOVES_WITH_GAP -> "briefly, until it has started on another node";
-            case RECREATED -> "until it has been created again";
-            case PAUSED -> "while its volume is moved, restored or replaced";
+            case STOPS_FIRST -> "briefly: " + rollingUpdate(service) + "; old tasks stop first";
+            case MOVES_WITH_GAP -> "briefly, until started on another node";
+            case RECREATED -> "until created again";
+            case PAUSED -> "while its volume is copied or replaced";
             case DETACHED -> "while its cluster volume is drained";
             case WAITS_FOR_VOLUME -> "its volume is there";
             case WAITS_FOR_NODE -> "no other node can run it";
