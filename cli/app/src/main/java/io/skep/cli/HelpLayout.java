@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -14,8 +16,15 @@ final class HelpLayout {
         applyHeadings(skep);
         skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> renderGroups());
+        // The options follow the commands, so that the everyday ones are on the first screen.
+        List<String> sections = new ArrayList<>(skep.getHelpSectionKeys());
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        sections.add(
+                sections.indexOf(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING),
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
         skep.getCommandSpec()
                 .usageMessage()
+                .sectionKeys(sections)
                 .footerHeading("%n")
                 .footer("Run `skep COMMAND -help` for a command's options and examples.");
     }

@@ -65,20 +65,24 @@ final class Subcommands {
 
     static final List<HelpGroup> GROUPS = List.of(
             new HelpGroup(
-                    "Main workflow",
+                    "Everyday commands",
                     List.of(
                             new Subcommand("init", InitCommand::new),
-                            new Subcommand("validate", ValidateCommand::new),
                             new Subcommand("plan", PlanCommand::new),
                             new Subcommand("apply", ApplyCommand::new),
+                            new Subcommand("status", StatusCommand::new),
+                            new Subcommand("ps", PsCommand::new),
+                            new Subcommand("logs", LogsCommand::new),
+                            new Subcommand("exec", ExecCommand::new),
+                            new Subcommand("run", RunCommand::new),
+                            new Subcommand("restart", PowerCommand.Restart::new),
+                            new Subcommand("rollback", RollbackCommand::new),
+                            new Subcommand("ssh", SshCommand::new),
                             new Subcommand("destroy", DestroyCommand::new))),
             new HelpGroup(
                     "Inspect the cluster",
                     List.of(
-                            new Subcommand("status", StatusCommand::new),
                             new Subcommand("ui", UiCommand::new),
-                            new Subcommand("ps", PsCommand::new),
-                            new Subcommand("logs", LogsCommand::new),
                             new Subcommand("output", OutputCommand::new),
                             new Subcommand("show", ShowCommand::new),
                             new Subcommand("history", HistoryCommand::new),
@@ -87,23 +91,19 @@ final class Subcommands {
             new HelpGroup(
                     "Operate hosts and services",
                     List.of(
-                            new Subcommand("ssh", SshCommand::new),
                             new Subcommand("scp", ScpCommand::new),
-                            new Subcommand("exec", ExecCommand::new),
-                            new Subcommand("run", RunCommand::new),
                             new Subcommand("forward", ForwardCommand::new),
                             new Subcommand("drain", DrainCommand::new),
                             new Subcommand("activate", ActivateCommand::new),
                             new Subcommand("rebalance", RebalanceCommand::new),
-                            new Subcommand("rollback", RollbackCommand::new),
                             new Subcommand("stop", PowerCommand.Stop::new),
                             new Subcommand("start", PowerCommand.Start::new),
-                            new Subcommand("restart", PowerCommand.Restart::new),
                             new Subcommand("volume", VolumeCommand::new),
                             new Subcommand("swarm", SwarmCommand::new))),
             new HelpGroup(
                     "Write a topology",
                     List.of(
+                            new Subcommand("validate", ValidateCommand::new),
                             new Subcommand("explain", ExplainCommand::new),
                             new Subcommand("schema", SchemaCommand::new),
                             new Subcommand("fmt", FmtCommand::new),

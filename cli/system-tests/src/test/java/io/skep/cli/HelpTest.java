@@ -23,17 +23,30 @@ import picocli.CommandLine;
 @Tag("long")
 class HelpTest {
     @Test
-    void the_overview_has_one_line_for_each_command_and_the_main_workflow_first() {
+    void the_overview_has_one_line_for_each_command_and_the_everyday_ones_on_the_first_screen() {
         List<String> lines =
                 skep().getUsageMessage(CommandLine.Help.Ansi.OFF).lines().toList();
-        List<String> commands = lines.subList(lines.indexOf("Main workflow:"), lines.size()).stream()
+        List<String> commands = lines.subList(lines.indexOf("Everyday commands:"), lines.indexOf("Options:")).stream()
                 .filter(line -> line.startsWith("  "))
                 .toList();
         assertThat(commands)
                 .extracting(line -> line.strip().split(" ", 2)[0])
-                .startsWith("init", "validate", "plan", "apply", "destroy")
+                .startsWith(
+                        "init",
+                        "plan",
+                        "apply",
+                        "status",
+                        "ps",
+                        "logs",
+                        "exec",
+                        "run",
+                        "restart",
+                        "rollback",
+                        "ssh",
+                        "destroy")
                 .containsExactlyElementsOf(Subcommands.names());
         assertThat(commands).allMatch(line -> line.length() <= 80);
+        assertThat(lines.indexOf(commands.get(11))).isLessThan(22);
     }
 
     @TestFactory
