@@ -201,6 +201,11 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isPartial() {
+        return false;
+    }
+
+    @Override
     public boolean erasesVolumes() {
         return false;
     }

@@ -63,8 +63,9 @@ public final class Provisioners {
                 .map(level -> level.block().toString())
                 .collect(Collectors.joining("."));
         return download.lookingAt()
-                ? Optional.of(module + " is downloaded, and may not be edited. Choose a version or an input with which"
-                        + " it has no provisioner. Or copy " + download.group() + " into your repository, delete the"
+                ? Optional.of(module + " is downloaded, and may not be edited. Choose a version or an input that"
+                        + " leaves out the provisioner. Or copy " + download.group()
+                        + " into your repository, delete the"
                         + " provisioner there, and make the copy the source of the module block.")
                 : Optional.empty();
     }

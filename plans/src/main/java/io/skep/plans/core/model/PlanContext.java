@@ -106,6 +106,9 @@ public interface PlanContext {
      */
     boolean erasesVolumes();
 
+    /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
+    boolean isPartial();
+
     /**
      * Returns whether a command such as {@code drain} has chosen the steps. The plan then has no changes, and runs at once.
      */

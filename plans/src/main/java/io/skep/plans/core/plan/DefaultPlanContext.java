@@ -156,6 +156,11 @@ public final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isPartial() {
+        return inputs.options().isPartial();
+    }
+
+    @Override
     public boolean erasesVolumes() {
         return inputs.options().eraseVolumes();
     }

@@ -131,6 +131,11 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
+    public boolean isPartial() {
+        return false;
+    }
+
+    @Override
     public boolean erasesVolumes() {
         return false;
     }

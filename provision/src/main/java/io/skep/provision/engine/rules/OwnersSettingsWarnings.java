@@ -46,7 +46,7 @@ public final class OwnersSettingsWarnings implements PlanCheck {
                 .about(
                         engine,
                         EngineFiles.DAEMON_JSON + " on " + engine.label()
-                                + " enables live-restore, with which an engine cannot start in or join a swarm.")
+                                + " enables live-restore. With that setting, an engine cannot be part of a swarm.")
                 .withHint("Set options = { live-restore = false } in the engine block.");
     }
 

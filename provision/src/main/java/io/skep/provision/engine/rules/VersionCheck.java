@@ -83,7 +83,7 @@ record VersionCheck(
         List<EngineMove> affected = select(engine -> receives(engine) && concerned.test(engine));
         return affected.isEmpty()
                 ? Optional.empty()
-                : warning(type, addresses(affected), sayWhichRun(affected) + ", with which");
+                : warning(type, addresses(affected), sayWhichRun(affected) + ", which has a known bug.");
     }
 
     private boolean namesAffectedVersion(EngineMove engine) {
@@ -107,7 +107,7 @@ record VersionCheck(
                 : warning(
                         EngineWarnings.ENGINE_VERSION_CAVEAT,
                         addresses(affected),
-                        verb.formatted(note.describeVersions(), hosts(affected)) + ", where");
+                        verb.formatted(note.describeVersions(), hosts(affected)) + ", which lowers a limit.");
     }
 
     /** If the host did not tell, an engine before 29 is taken to have a containerd before 2. */
@@ -127,7 +127,7 @@ record VersionCheck(
                 : warning(
                         EngineWarnings.ENGINE_INCOMPATIBLE,
                         clients,
-                        "The socket is mounted by " + names(clients) + ". " + sayWhichRun(upgraded) + ", with which");
+                        "The socket is mounted by " + names(clients) + ". " + sayWhichRun(upgraded) + ".");
     }
 
     /** Warns for as long as the swarm is split, also if nothing changes. */
@@ -149,7 +149,7 @@ record VersionCheck(
                         networks,
                         "This concerns " + names(networks) + ". " + (isAhead ? "During or after this plan, " : "")
                                 + versions() + " runs on " + hosts(inside) + ", and another version on "
-                                + hosts(outside) + ", so");
+                                + hosts(outside) + ".");
     }
 
     /**
@@ -175,7 +175,7 @@ record VersionCheck(
                 : warning(
                                 EngineWarnings.ENGINE_INCOMPATIBLE,
                                 concerned,
-                                subject + names(concerned) + " on " + versions() + ", with which")
+                                subject + names(concerned) + " on " + versions() + ", which is incompatible.")
                         .map(found -> found.withSummary(summary));
     }
 
@@ -227,8 +227,9 @@ record VersionCheck(
     }
 
     private Optional<Diagnostic> warning(WarningType type, List<Address> concerned, String introduction) {
-        return Optional.of(type.about(concerned, introduction + " " + note.effect() + " (" + note.source() + ").")
-                .withHint(note.remedy()));
+        return Optional.of(
+                type.about(concerned, introduction + " " + Wording.sentence(note.effect() + " (" + note.source() + ")"))
+                        .withHint(note.remedy()));
     }
 
     private List<EngineMove> select(Predicate<EngineMove> test) {

@@ -144,11 +144,11 @@ public record FileSetting(
         problems.advise(
                 CONTENT,
                 !isStrict || !start.contains("\r\n"),
-                "The content has Windows line ends, with which the host cannot use it. Save it with LF, or write replace(TEXT, \"\\r\\n\", \"\\n\").");
+                "The content has Windows line ends, so the host cannot use it. Save it with LF, or write replace(TEXT, \"\\r\\n\", \"\\n\").");
         problems.advise(
                 CONTENT,
                 !isStrict || !start.startsWith("\uFEFF"),
-                "The content starts with a byte order mark, with which the host cannot use it. Save it as UTF-8 without one.");
+                "The content starts with a byte order mark, so the host cannot use it. Save it as UTF-8 without one.");
     }
 
     /** Warns if sensitive content goes into a file that everyone can read. Only a new file gets a private mode by default. */

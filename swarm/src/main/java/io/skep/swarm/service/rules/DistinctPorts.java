@@ -125,7 +125,10 @@ public final class DistinctPorts implements NeedRule {
                         "Duplicate published port",
                         context.describe(first.service()) + " and " + context.describe(second.service())
                                 + " both publish " + first.port() + ".")
-                .withHint("Change the port of one of the services, and include both in the plan.");
+                .withHint(
+                        context.isPartial()
+                                ? "Change the port of one of the services, and do not leave that one out with -target or -exclude."
+                                : "Change the port of one of the services.");
     }
 
     private static Diagnostic portInUseError(PlanContext context, PortClaim held, Address claimant) {

@@ -74,7 +74,7 @@ class EngineFactsTest {
         fleet.edit("27.5", "29");
 
         assertThat(fleet.runSuccessfully("plan"))
-                .contains("Docker Engine 29.0.2, with which connections through the routing mesh");
+                .contains("Docker Engine 29.0.2, which has a known bug. Connections through the routing mesh");
     }
 
     @Test

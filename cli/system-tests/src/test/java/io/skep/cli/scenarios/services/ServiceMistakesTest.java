@@ -52,7 +52,8 @@ class ServiceMistakesTest extends CommandFixture {
     @Test
     void rejects_two_services_that_publish_the_same_ingress_port() throws IOException {
         assertThat(run(1, serviceWithPort("a", "80") + serviceWithPort("b", "80  mode = \"host\""), "validate"))
-                .contains("service.a (main.hcl:7:1) and service.b", "both publish 80/tcp");
+                .contains("service.a (main.hcl:7:1) and service.b", "both publish 80/tcp")
+                .doesNotContain("-target");
         run(0, serviceWithPort("a", "80") + serviceWithPort("b", "80  protocol = \"udp\""), "validate");
         run(0, serviceWithPort("a", "80  mode = \"host\"") + serviceWithPort("b", "80  mode = \"host\""), "validate");
     }
@@ -72,7 +73,7 @@ class ServiceMistakesTest extends CommandFixture {
         run(0, serviceWithPort("a", "80"), "apply", "-auto-approve");
         String moved = serviceWithPort("a", "81") + serviceWithPort("b", "80");
 
-        assertThat(run(8, moved, "plan", "-target=service.b")).contains("both publish 80/tcp");
+        assertThat(run(8, moved, "plan", "-target=service.b")).contains("both publish 80/tcp", "-exclude");
         run(0, moved, "plan", "-target=service.a");
     }
 

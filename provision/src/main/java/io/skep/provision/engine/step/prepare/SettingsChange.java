@@ -92,7 +92,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 host,
                 flag.map(each -> "the flag " + each.name() + " (" + each.file() + ")")
                                 .orElse(EngineFiles.DAEMON_JSON)
-                        + " selects the nftables firewall backend, with which an engine cannot start in or join a swarm",
+                        + " selects the nftables firewall backend, which does not work in a swarm",
                 (flag.isPresent() ? "Remove the flag and restart the engine" : FirewallBackend.REMEDY)
                         + ", then run `skep apply`"));
     }
