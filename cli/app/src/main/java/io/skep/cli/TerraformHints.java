@@ -46,7 +46,7 @@ final class TerraformHints {
         return Optional.ofNullable(
                 switch (name) {
                     case "--backend-config" ->
-                        "Configure the backend in skep { state { ... } }. That block can use variables: set them with -var, -var-file or SKEP_VAR_name. No init is needed.";
+                        "Configure the backend in skep { state { s3 { ... } } }. That block can use variables: set them with -var, -var-file or SKEP_VAR_name. No init is needed.";
                     case "--migrate-state", "--force-copy" ->
                         "To move the local state to a backend, run `skep state migrate`. Between backends, use `skep state pull` and `skep state push`.";
                     case "--reconfigure", "--backend" ->

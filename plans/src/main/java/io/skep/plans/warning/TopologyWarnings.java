@@ -113,6 +113,22 @@ public final class TopologyWarnings {
                     "Save the file with LF or CRLF line endings.")
             .outsidePlans();
 
+    public static final WarningType NO_BREAK_SPACE = WarningType.notice(
+                    "no-break-space",
+                    "Invalid character",
+                    "A YAML file has a no-break space, or another character that looks like a space, in its indentation, after a"
+                            + " dash or beside a key's colon. YAML takes it for a letter, so it becomes part of a key or a value.",
+                    "Replace it with a regular space. If it belongs to the text, put that text in quotes.")
+            .outsidePlans();
+
+    public static final WarningType FILE_NAME_CASE = WarningType.notice(
+                    "file-name-case",
+                    "File is ignored",
+                    "skep would read this topology or variable file if its name were in lowercase, as in `main.hcl` for"
+                            + " `main.HCL`. Letter case counts on every operating system.",
+                    "Rename the file. If it is not meant for skep, accept the warning in the `skep` block.")
+            .outsidePlans();
+
     public static final WarningType TERRAFORM_ENV_IGNORED = WarningType.notice(
                     "terraform-env-ignored",
                     "Environment variable is ignored",

@@ -63,7 +63,7 @@ public final class StackWarnings {
             "Service restarts whenever it exits",
             "A swarm ignores `restart`, and by default starts a new task whenever one exits. That matches"
                     + " `always` and `unless-stopped`. With `no` or `on-failure`, a command that is meant to run once runs"
-                    + " again and again.",
+                    + " again and again. A misspelled policy is taken for `always`.",
             "Set `deploy.restart_policy.condition` to `none`, `on-failure` or `any`. For a command that runs"
                     + " once, set `deploy.mode` to `replicated-job`.");
 
@@ -150,11 +150,11 @@ public final class StackWarnings {
             "env-file-malformed",
             "Env file is malformed",
             "An env file has bytes that are not valid UTF-8, which skep replaces; a carriage return without a"
-                    + " line feed, which does not end the line; or text after a closing quote, which makes the value"
+                    + " line feed, which does not end the line; a Markdown code fence; a no-break space in a name; or text after a closing quote, which makes the value"
                     + " literal, quotes included. The warning gives only line numbers, because the values may be"
                     + " passwords.",
             "Save the file as UTF-8 with LF or CRLF line endings. Escape a quote inside a value with a"
-                    + " backslash.");
+                    + " backslash. Remove a fence or a no-break space.");
 
     public static final WarningType MODE_IS_DECIMAL = WarningType.notice(
             "compose-mode-decimal",

@@ -9,6 +9,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.config.files.LocalEnvironment;
+import io.skep.plans.core.config.files.MiscasedFiles;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.scope.Holding;
@@ -30,6 +31,7 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observations;
@@ -98,6 +100,7 @@ public record LoadedTopology(
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
+        MiscasedFiles.ofVariables(LocalDirectory.list(skep.directory()), inputs).forEach(problems::add);
         ValueResolver resolver = topology.map(
                         parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
                 .orElse((_, _) -> Optional.empty());

@@ -7,7 +7,9 @@ import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.stack.adapt.DataGroup.HostPath;
+import io.skep.swarm.stack.adapt.HostPorts;
 import io.skep.swarm.stack.propose.AdaptedStack;
+import io.skep.swarm.stack.propose.GroupedNotes;
 import io.skep.swarm.stack.propose.SiteRequest;
 import io.skep.swarm.stack.propose.StackAdapter;
 import java.nio.file.Path;
@@ -16,22 +18,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Implements {@code skep init -compose}. It writes a new topology that deploys a Compose project, or adds the project
  * to an existing topology. It overwrites no file, and contacts no host.
  */
 public record ComposeStarter(Path directory, Map<String, String> environment) {
+    private static final int MAX_LISTED_HOSTS = 5;
 
     /**
      * What was written.
      *
      * @param contents what the topology holds, as phrases
      * @param notes what differs from the Compose file
-     * @param tasks what the user must do for the application to work
+     * @param warnings what a plan will warn of
+     * @param tasks what the user must do for the application to work. A task's further lines are for copying.
      */
     public record StarterReport(
-            String file, String composeFile, List<String> contents, List<String> notes, List<String> tasks) {}
+            String file,
+            String composeFile,
+            List<String> contents,
+            List<GroupedNotes> notes,
+            List<String> warnings,
+            List<String> tasks) {
+
+        StarterReport(String file, AdaptedStack stack, List<String> contents, List<String> tasks) {
+            this(file, stack.composeFiles().getFirst(), contents, stack.notes(), stack.warnings(), tasks);
+        }
+    }
 
     /** Writes a first topology, or nothing if it fails with {@link UserError}. */
     public StarterReport write(String file, List<String> composeFiles, List<String> sites, List<StarterHost> hosts) {
@@ -41,18 +56,16 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         writeNew(file, topology.text());
 
         List<String> contents = new ArrayList<>();
-        contents.add("the stack " + stack.name() + " on " + Wording.count(hosts.size(), "host")
-                + " with a firewall, including "
-                + Wording.count(hosts.stream().filter(StarterHost::isManager).count(), "manager"));
+        contents.add("the stack " + stack.name() + " on " + describe(hosts));
         contents.addAll(siteContents(stack, topology));
-        contents.addAll(dataContents(topology));
+        contents.addAll(dataContents(stack, topology.home()));
         List<String> tasks = new ArrayList<>();
         firstHost.driver().flatMap(StarterDriver::setupTask).ifPresent(tasks::add);
         firstHost.driver().flatMap(driver -> driver.quotaTask(hosts.size())).ifPresent(tasks::add);
-        tasks.addAll(copyTasks(topology));
-        tasks.addAll(edgeTasks(stack, topology.edgeHost()));
+        tasks.addAll(copyTasks(stack, topology.home()));
+        tasks.addAll(edgeTasks(stack, topology.home()));
         tasks.addAll(dnsTasks(stack, topology.proxyHosts()));
-        return new StarterReport(file, stack.composeFiles().getFirst(), contents, stack.notes(), tasks);
+        return new StarterReport(file, stack, contents, tasks);
     }
 
     /**
@@ -87,30 +100,31 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         }
         Optional<Block> proxy = existing.proxy();
         if (proxy.isPresent()) {
-            stack.sites()
-                    .forEach(site -> tasks.add(
-                            "Add this line to the sites of " + proxy.get().title() + " in "
-                                    + proxy.get().range().file() + ":\n    " + topology.siteEntry(site)));
+            if (!stack.sites().isEmpty()) {
+                tasks.add("Add this to the sites of " + proxy.get().title() + " in "
+                        + proxy.get().range().file() + ":"
+                        + stack.sites().stream()
+                                .map(site -> "\n" + topology.siteEntry(site))
+                                .collect(Collectors.joining()));
+            }
         } else if (!stack.sites().isEmpty()) {
             contents.addAll(siteContents(stack, topology));
-            tasks.add(firewallTask("the firewall of " + proxyLabels(topology), StarterTopology.PROXY_PORTS));
+            tasks.add(firewallTask("the firewall of " + labels(topology.proxyHosts()), StarterTopology.PROXY_PORTS));
         }
         if (!stack.publicPorts().isEmpty()) {
             tasks.add(firewallTask("each host's firewall", stack.publicPorts()));
         }
-        for (StarterHost host : hosts) {
-            if (!topology.labels(host).isEmpty()) {
-                tasks.add("Add this label to the swarm block of " + host.label() + ":\n    " + topology.labels(host));
-            }
+        if (!topology.labels().isEmpty()) {
+            tasks.add("Add this line to the swarm block of " + topology.home().label() + ":\n" + topology.labels());
         }
-        contents.addAll(dataContents(topology));
-        tasks.addAll(copyTasks(topology));
-        tasks.addAll(edgeTasks(stack, topology.edgeHost()));
+        contents.addAll(dataContents(stack, topology.home()));
+        tasks.addAll(copyTasks(stack, topology.home()));
+        tasks.addAll(edgeTasks(stack, topology.home()));
         boolean hasSeveral = proxy.isPresent()
                 ? existing.hasSeveralProxies()
                 : topology.proxyHosts().size() > 1;
-        tasks.addAll(hasSeveral ? recordForEach(stack, "of the proxy's hosts") : oneRecord(stack, "the proxy's host"));
-        return new StarterReport(file, stack.composeFiles().getFirst(), contents, stack.notes(), tasks);
+        tasks.addAll(dnsTask(stack, hasSeveral ? "each of the proxy's hosts." : "the proxy's host."));
+        return new StarterReport(file, stack, contents, tasks);
     }
 
     private AdaptedStack adapt(List<String> composeFiles, List<String> sites) {
@@ -126,95 +140,114 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         files.write(file, GeneratedFiles.format(file, text));
     }
 
-    private static String proxyLabels(StarterTopology topology) {
-        return String.join(
-                ", ", topology.proxyHosts().stream().map(StarterHost::label).toList());
+    private static String describe(List<StarterHost> hosts) {
+        List<StarterHost> managers =
+                hosts.stream().filter(StarterHost::isManager).toList();
+        List<StarterHost> workers =
+                hosts.stream().filter(host -> !host.isManager()).toList();
+        return counted(managers, "manager")
+                + (workers.isEmpty() ? "" : " and " + counted(workers, "worker"))
+                + (hosts.size() == 1 ? ", with a firewall" : ", each with a firewall");
+    }
+
+    private static String counted(List<StarterHost> hosts, String role) {
+        return Wording.count(hosts.size(), role) + " (" + labels(hosts) + ")";
+    }
+
+    private static String labels(List<StarterHost> hosts) {
+        return Wording.list(hosts.stream().map(StarterHost::label).toList(), MAX_LISTED_HOSTS);
     }
 
     private static List<String> siteContents(AdaptedStack stack, StarterTopology topology) {
-        return stack.sites().stream()
-                .map(site -> "the site " + site.domain() + " on " + proxyLabels(topology) + ", served by "
-                        + site.service() + ":" + site.port())
-                .toList();
+        String routes = stack.sites().stream()
+                .map(site -> site.domain() + " to " + site.service() + ":" + site.port())
+                .collect(Collectors.joining(", "));
+        return routes.isEmpty()
+                ? List.of()
+                : List.of("a proxy on " + labels(topology.proxyHosts()) + " that sends " + routes);
     }
 
-    private static List<String> dataContents(StarterTopology topology) {
+    private static List<String> dataContents(AdaptedStack stack, StarterHost host) {
         List<String> contents = new ArrayList<>();
-        topology.placement().forEach((group, host) -> {
-            if (!group.volumes().isEmpty()) {
-                contents.add("the " + Wording.plural(group.volumes().size(), "volume") + " "
-                        + String.join(", ", group.volumes()) + " on " + host.label() + ", with a backup to fill in");
-            }
-            group.paths().stream()
-                    .filter(HostPath::startsEmpty)
-                    .forEach(path -> contents.add("the directory " + path.path() + " on " + host.label()
-                            + ", empty unless that host has it"));
-        });
+        List<String> volumes =
+                stack.data().stream().flatMap(group -> group.volumes().stream()).toList();
+        if (!volumes.isEmpty()) {
+            contents.add(named("volume", volumes) + " on " + host.label() + ", with no backup yet");
+        }
+        List<String> directories =
+                paths(stack).filter(HostPath::startsEmpty).map(HostPath::path).toList();
+        if (!directories.isEmpty()) {
+            contents.add(named("directory", directories) + " on " + host.label() + ", created empty if missing");
+        }
         return contents;
     }
 
+    private static String named(String noun, List<String> names) {
+        return "the " + Wording.plural(names.size(), noun) + " " + String.join(", ", names);
+    }
+
+    private static Stream<HostPath> paths(AdaptedStack stack) {
+        return stack.data().stream().flatMap(group -> group.paths().stream());
+    }
+
     private static String firewallTask(String firewall, List<String> ports) {
-        return "Add this line to " + firewall + ", and the ports to a cloud driver's open_ports:\n    allow { ports = "
+        return "Add this line to " + firewall + ", and the ports to a cloud driver's open_ports:\nallow { ports = "
                 + StarterTopology.list(ports) + " }";
     }
 
     /** Tells the user to bring the files that a service mounts to the host where the service will run. */
-    private static List<String> copyTasks(StarterTopology topology) {
+    private static List<String> copyTasks(AdaptedStack stack, StarterHost host) {
+        String copies = paths(stack)
+                .flatMap(path -> path.localData().map(local -> "\n" + local + " to " + path.path()).stream())
+                .collect(Collectors.joining());
+        String missing = paths(stack)
+                .filter(path -> !path.startsEmpty() && path.localData().isEmpty())
+                .map(HostPath::path)
+                .collect(Collectors.joining(", "));
         List<String> tasks = new ArrayList<>();
-        topology.placement().forEach((group, host) -> {
-            for (HostPath path : group.paths()) {
-                if (!path.startsEmpty()) {
-                    tasks.add(copyTask(path, host));
-                }
-            }
-        });
+        if (!copies.isEmpty()) {
+            tasks.add("Stop the application, and copy this data with its owners to " + host.label()
+                    + ". A service cannot start without its data." + copies);
+        }
+        if (!missing.isEmpty()) {
+            tasks.add("Provide " + missing + " on " + host.label() + ". A service cannot start without its files.");
+        }
         return tasks;
     }
 
-    private static String copyTask(HostPath path, StarterHost host) {
-        String action = path.localData()
-                .map(local -> "Stop what writes to " + local + ", and copy it with its owners to ")
-                .orElse("Provide ");
-        return action + path.path() + " on " + host.label() + ". Its service cannot start without it.";
-    }
-
     private static List<String> edgeTasks(AdaptedStack stack, StarterHost host) {
-        return stack.edgeServices().stream()
-                .map(edge -> "Point your DNS records at " + host.address().orElse(host.label()) + ". The service "
-                        + edge.name() + " answers only there, so that it sees its visitors' addresses.")
-                .toList();
+        String names =
+                stack.edgeServices().stream().map(HostPorts.EdgeService::name).collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? List.of()
+                : List.of("Point your DNS records at " + host.address().orElse(host.label())
+                        + ". Only that host serves " + names + ", which keeps the clients' IP addresses visible.");
     }
 
     private static List<String> dnsTasks(AdaptedStack stack, List<StarterHost> proxies) {
         List<String> addresses =
                 proxies.stream().flatMap(host -> host.address().stream()).toList();
         if (proxies.size() == 1) {
-            return oneRecord(stack, addresses.isEmpty() ? "the address that apply prints" : addresses.getFirst());
+            return dnsTask(stack, (addresses.isEmpty() ? "the address that apply prints" : addresses.getFirst()) + ".");
         } else if (addresses.isEmpty()) {
-            return recordForEach(stack, "of the site_addresses that apply prints");
+            return dnsTask(stack, "each of the site_addresses that apply prints.");
         }
-        return List.of(stack.sites().stream()
-                .flatMap(site -> addresses.stream().map(address -> "\n    " + dnsRecord(site.domain(), address)))
-                .collect(Collectors.joining("", "Create these DNS records:", "")));
+        return dnsTask(
+                stack,
+                addresses.stream()
+                        .map(ComposeStarter::ipAddress)
+                        .collect(Collectors.joining(", ", "each of these addresses:\n", "")));
     }
 
     /** A domain cannot have several CNAME records, so a server's name does not do. */
-    private static String dnsRecord(String domain, String address) {
-        if (address.contains(":")) {
-            return domain + "  AAAA  " + address;
-        }
-        return domain + "  A  " + (address.matches("[\\d.]+") ? address : "(the address of " + address + ")");
+    private static String ipAddress(String address) {
+        return address.matches("[\\d.]+|.*:.*") ? address : "the address of " + address;
     }
 
-    private static List<String> recordForEach(AdaptedStack stack, String ofAddresses) {
-        return stack.sites().stream()
-                .map(site -> "Give " + site.domain() + " a DNS record for each " + ofAddresses + ".")
-                .toList();
-    }
-
-    private static List<String> oneRecord(AdaptedStack stack, String address) {
-        return stack.sites().stream()
-                .map(site -> "Point the DNS record of " + site.domain() + " at " + address + ".")
-                .toList();
+    private static List<String> dnsTask(AdaptedStack stack, String target) {
+        String domains = stack.sites().stream()
+                .map(site -> site.domain().replace("http://", ""))
+                .collect(Collectors.joining(", "));
+        return domains.isEmpty() ? List.of() : List.of("In DNS, point " + domains + " at " + target);
     }
 }

@@ -1,18 +1,18 @@
 package io.skep.cli.starter;
 
 import io.skep.drivers.generic.inventory.HostBlockLabels;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value;
 import io.skep.swarm.service.mount.VolumeAccess;
 import io.skep.swarm.stack.adapt.Adaptation;
+import io.skep.swarm.stack.adapt.AnonymousMounts;
 import io.skep.swarm.stack.adapt.DataGroup;
 import io.skep.swarm.stack.adapt.DataGroup.HostPath;
 import io.skep.swarm.stack.adapt.HostPorts;
 import io.skep.swarm.stack.propose.AdaptedStack;
 import io.skep.swarm.stack.propose.AdaptedStack.ServedSite;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,24 +30,24 @@ final class StarterTopology {
 
     private final AdaptedStack stack;
     private final List<StarterHost> hosts;
-    private final Map<DataGroup, StarterHost> placement = new LinkedHashMap<>();
 
     StarterTopology(AdaptedStack stack, List<StarterHost> hosts) {
         this.stack = stack;
         this.hosts = hosts;
-        for (DataGroup group : stack.data()) {
-            List<StarterHost> eligible = hosts.stream()
-                    .filter(host -> host.isManager() || !group.needsManager())
-                    .toList();
-            // Spread the data round-robin. Start at the second host, because the first may run the file's own proxy.
-            placement.put(group, eligible.get((placement.size() + 1) % eligible.size()));
-        }
-        stack.edgeServices().forEach(edge -> edge.data().ifPresent(group -> placement.put(group, edgeHost())));
     }
 
-    /** Returns the host of each group of data. */
-    Map<DataGroup, StarterHost> placement() {
-        return Collections.unmodifiableMap(placement);
+    /**
+     * Returns the host for all that cannot move: the stack's data, and its ports in host mode. An application needs all of
+     * them, so each further host would be one more whose failure stops it.
+     */
+    StarterHost home() {
+        boolean hasEdge = !stack.edgeServices().isEmpty();
+        // A service with ports in host mode may be a proxy that needs a manager.
+        boolean needsManager = hasEdge || stack.data().stream().anyMatch(DataGroup::needsManager);
+        List<StarterHost> eligible =
+                hosts.stream().filter(host -> host.isManager() || !needsManager).toList();
+        // Otherwise spare the first host, which is the only manager of a small swarm.
+        return eligible.get(hasEdge || eligible.size() == 1 ? 0 : 1);
     }
 
     /** Returns the hosts that serve the sites. There are none without a site. */
@@ -104,54 +104,55 @@ final class StarterTopology {
         List<String> ports = new ArrayList<>(proxyHosts().contains(host) ? PROXY_PORTS : List.of());
         ports.addAll(stack.publicPorts());
         String role = "role = \"" + (host.isManager() ? "manager" : "worker") + "\"";
-        String swarm = !labels(host).isEmpty()
-                ? "swarm {\n" + role + "\n" + labels(host) + "\n}\n"
+        String swarm = host.equals(home()) && !labels().isEmpty()
+                ? "swarm {\n" + role + "\n" + labels() + "\n}\n"
                 : "swarm { " + role + " }\n";
         String firewall = ports.isEmpty() ? "firewall {}\n" : "firewall {\nallow { ports = " + list(ports) + " }\n}\n";
         return "host \"" + host.label() + "\" {\n" + host.driverBlock(ports) + "engine {}\n" + swarm + firewall + "}\n";
     }
 
-    /** Returns the line with the node labels that the stack needs on a host, or an empty string. */
-    String labels(StarterHost host) {
+    /** Returns the line with the node labels that the stack needs on its {@linkplain #home host}, or an empty string. */
+    String labels() {
         List<String> labels = new ArrayList<>();
-        if (placement.entrySet().stream()
-                .anyMatch(entry ->
-                        entry.getValue().equals(host) && !entry.getKey().paths().isEmpty())) {
+        if (stack.data().stream().anyMatch(group -> !group.paths().isEmpty())) {
             labels.add(DataGroup.filesLabel(stack.name()));
         }
-        if (host.equals(edgeHost())
-                && stack.edgeServices().stream().anyMatch(edge -> edge.data().isEmpty())) {
+        if (stack.edgeServices().stream().anyMatch(edge -> edge.data().isEmpty())) {
             labels.add(HostPorts.label(stack.name()));
         }
-        return labels.isEmpty()
-                ? ""
-                : labels.stream()
-                        .map(label -> (Character.isLetter(label.charAt(0)) ? label : HclLiterals.string(label))
-                                + " = \"true\"")
-                        .collect(Collectors.joining(", ", "labels = { ", " }"));
+        return labels.isEmpty() ? "" : labelsLine(labels);
     }
 
-    /** Returns the host that runs a service with ports in host mode. It is a manager, in case the service needs one. */
-    StarterHost edgeHost() {
-        return hosts.stream().filter(StarterHost::isManager).findFirst().orElse(hosts.getFirst());
+    private static String labelsLine(List<String> labels) {
+        return labels.stream()
+                .map(label -> (Character.isLetter(label.charAt(0)) ? label : HclLiterals.string(label)) + " = \"true\"")
+                .collect(Collectors.joining(", ", "labels = { ", " }"));
     }
 
     private String stack() {
         String attributes = stack.attributes().entrySet().stream()
-                .map(attribute -> attribute.getKey() + " = " + literal(attribute.getValue()) + "\n")
+                .map(attribute ->
+                        comment(attribute.getKey()) + attribute.getKey() + " = " + literal(attribute.getValue()) + "\n")
                 .collect(Collectors.joining());
         return "stack \"" + stack.label() + "\" {\n" + attributes + "\n" + adapt() + """
 
-                # Each node keeps the images that it could need, so a task can move there while the registry is down.
+                # Each host keeps the images that it could need, so a service can move there while the registry is down.
                 keep_image = true
 
-                # A release that crashes is rolled back. A service without data starts its new task first.
+                # A release that crashes is rolled back.
+                # A service without data starts its new container before it stops the old one.
                 update {
                 order = "start-first"
                 failure_action = "rollback"
                 }
                 }
                 """;
+    }
+
+    private static String comment(String attribute) {
+        return attribute.equals(AnonymousMounts.FIELD)
+                ? "# A swarm empties these directories whenever it restarts a container, so each gets a volume.\n"
+                : "";
     }
 
     /** A map has one entry on each line. */
@@ -177,12 +178,13 @@ final class StarterTopology {
         }
         if (!adaptation.hostPorts().isEmpty()) {
             body.append(
-                    "# These services see their visitors' addresses, and answer only on their own host.\nhost_ports = "
+                    "# These services see their clients' IP addresses, and answer only on their own host.\nhost_ports = "
                             + list(adaptation.hostPorts()) + "\n");
         }
+
         if (!adaptation.directories().isEmpty()) {
             body.append(
-                    "# The volume, or the path on a host, that takes the place of each directory.\ndirectories = {\n");
+                    "# The hosts do not have your directories. Each becomes this volume, or this path on a host.\ndirectories = {\n");
             adaptation
                     .directories()
                     .forEach((source, place) ->
@@ -190,15 +192,32 @@ final class StarterTopology {
             body.append("}\n");
         }
         if (!adaptation.copied().isEmpty()) {
-            body.append("# You copy these to their host. A plan warns if they have changed here since.\ncopied = {\n");
+            body.append(
+                    "# You copy these to their host. A plan warns if your files no longer match the checksum.\ncopied = {\n");
             adaptation
                     .copied()
                     .forEach((source, checksum) ->
                             body.append(HclLiterals.string(source) + " = " + HclLiterals.string(checksum) + "\n"));
             body.append("}\n");
         }
-        return "# At every plan, skep translates the file's mounts, ports and builds for a swarm, and hides its passwords.\n"
+        if (!stack.meshServices().isEmpty()) {
+            body.append('\n').append(hostPortsAdvice());
+        }
+        return "# skep adapts the Compose file's mounts, ports and builds to a swarm, and hides its passwords.\n"
                 + "adapt {\n" + body + "}\n";
+    }
+
+    private String hostPortsAdvice() {
+        String listing = stack.adaptation().hostPorts().isEmpty()
+                ? "add the line host_ports = " + list(stack.meshServices().subList(0, 1)) + " here"
+                : "add it to host_ports";
+        return """
+                # Every host forwards the ports of %s, which hides the clients' IP addresses.
+                # If a service needs them, %s.
+                # It then answers only on the host that runs it, which is the one with its volumes.
+                # If it has none, choose a host by adding this to its swarm block: %s
+                """.formatted(
+                Wording.list(stack.meshServices(), 3), listing, labelsLine(List.of(HostPorts.label(stack.name()))));
     }
 
     /** Returns the entry for a site in the proxy's {@code sites}. */
@@ -229,7 +248,8 @@ final class StarterTopology {
         List<String> directories = new ArrayList<>();
         Map<String, String> labels = new TreeMap<>();
         usedLabels.forEach(label -> labels.put(label, label));
-        placement.forEach((group, host) -> {
+        StarterHost host = home();
+        for (DataGroup group : stack.data()) {
             for (String key : group.volumes()) {
                 String name = usedLabels.contains(key) ? stack.name() + "-" + key : key;
                 volumes.add(volume(label(name, labels), key, host, group.accessOf(key)));
@@ -240,13 +260,13 @@ final class StarterTopology {
                             label(path.path().substring(1), labels), path, host, group.accessOf(path.path())));
                 }
             }
-        });
+        }
         if (!volumes.isEmpty()) {
-            volumes.set(
-                    0,
-                    "# A service runs where its volumes are. To move them, change `host`.\n"
-                            + "# To back one up, fill in its backup block with a restic repository.\n"
-                            + volumes.getFirst());
+            volumes.set(0, """
+                    # A service runs on the host that has its volumes, and is down while that host is.
+                    # All volumes start on one host, so that the loss of another stops nothing. To move one, change `host`.
+                    # A volume has no backup until you uncomment its backup block, and fill in a restic repository.
+                    """ + volumes.getFirst());
         }
         return Stream.concat(volumes.stream(), directories.stream()).toList();
     }

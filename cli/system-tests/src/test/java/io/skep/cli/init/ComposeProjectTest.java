@@ -7,6 +7,7 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -179,12 +180,48 @@ class ComposeProjectTest extends CommandFixture {
             ports: [8080: 80] | Write it as: - "8080:80"
             environment: [KEY: value] | Write it as: - KEY=value
             healthcheck: [test: x] | Write each entry as "KEY: value"
+            healthcheck: { interval: 30 } | Add a unit, as in 30s
+            stop_grace_period: 1.5 | Add a unit, as in 30s
+            deploy: { resources: { limits: { memory: 512 } } } | Add a unit, as in 512M
+            environment: [SUBJECT=Alert: full] | in quotes: - "KEY=some: text"
             user: "${ OWNER}" | must be followed by a variable name
             """)
     void a_mistake_is_shown_with_its_line_and_the_right_form(String keys, String hint) throws IOException {
         writeService(keys);
 
         assertThat(init(1, "-compose=compose.yaml")).contains(hint, keys).doesNotContain(".env does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | ports: ["80:80"] | services: NAME: ports:
+            0 | ports: ["80:80"] | services: NAME: ports:
+            2 | volumes: [./a:/a] | services: NAME: volumes:
+            2 | environment: { A: b, C: d } | services: NAME: environment:
+            4 | hostname: Alert: disk full | must be in quotes: `hostname: "..."`
+            4 | restart: false | unless-stopped, on-failure or "no"
+            """)
+    void a_mistake_in_block_style_is_shown_once_with_the_right_form(int indent, String line, String form)
+            throws IOException {
+        write("compose.yaml", "services:\n  web:\n    image: web\n" + line.indent(indent));
+
+        assertThat(init(1, "-compose=compose.yaml")).containsOnlyOnce(form);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            unless_stopped | Did you mean "unless-stopped"?
+            Always | Did you mean "always"?
+            on_failure:3 | Did you mean "on-failure"?
+            never | Write always, unless-stopped, on-failure or "no".
+            """)
+    void a_misspelled_restart_policy_is_named_with_and_without_adapt(String policy, String advice) throws IOException {
+        write("compose.yaml", "services: { web: { image: web, restart: '" + policy + "' } }\n");
+
+        for (String adapt : List.of("", "adapt {}", "adapt { version = 2 }")) {
+            writeStack("shop", "compose.yaml", adapt);
+            assertThat(unwrappedOutput(0, "validate")).contains("the service always restarts. " + advice);
+        }
     }
 
     @ParameterizedTest
@@ -250,6 +287,6 @@ class ComposeProjectTest extends CommandFixture {
         write("compose.yaml", "# a://b" + part.repeat(500_000) + "\n" + text);
         write(".env", "WORD=tiger-lily\n");
 
-        assertThat(init(0, "-compose=compose.yaml")).contains("only a digest of WORD.");
+        assertThat(init(0, "-compose=compose.yaml")).contains("does not store or show WORD.");
     }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,7 @@ class InitAnonymousVolumesTest extends CommandFixture {
                         "blog:/var/www/html = blog-html",
                         "new:/var/lib/postgresql = new-postgresql",
                         "old:/var/lib/postgresql/data = old-data");
-        assertThat(report).contains("pool: Each task has its own files in /data");
+        assertThat(report).contains("pool: Each container has its own files in /data");
         assertThat(succeed("plan", "-full"))
                 .contains(LocalVolumeSpec.constraint("site_blog-html"))
                 .doesNotContain("Warning");
@@ -98,11 +97,7 @@ class InitAnonymousVolumesTest extends CommandFixture {
                         "queue:/data = queue-data",
                         "search:/opt/nouveau/data = search-data",
                         "vector:/var/lib/postgresql/data = vector-data");
-        assertThat(Pattern.compile("(\\w+): The image's tag does not tell")
-                        .matcher(report)
-                        .results()
-                        .map(note -> note.group(1)))
-                .containsExactlyInAnyOrder("gis", "pinned", "suite", "built", "cache", "fork", "couch");
+        assertThat(report).contains(" gis, pinned, suite, built, cache, fork, couch: The image's tag does not tell");
     }
 
     @Test

@@ -66,13 +66,12 @@ class InitComposeTest extends CommandFixture {
         assertThat(init("-site=shop.example.org=web:3000"))
                 .contains(
                         "Wrote topology.hcl:",
-                        "the volumes uploads, cache on node-2",
-                        "the volume db on node-3",
+                        "the volumes uploads, cache, db on node-2, with no backup yet",
                         "web: Port 8080 is not published, because the proxy serves it.",
-                        "web: Port 2222 is open to everyone",
-                        "db: Port 5432 is not published, because a swarm cannot keep it to 127.0.0.1.",
-                        "db: ./init.sql is not on the nodes",
-                        "db: Other services connect to it as shop-postgres");
+                        "Port 2222 is open to everyone",
+                        "db: Port 5432 is not published, because a swarm cannot limit it to 127.0.0.1.",
+                        "./init.sql is mounted read-only, as a Docker config.",
+                        "Other services connect to it as shop-postgres");
 
         assertThat(read("compose.yaml")).isEqualTo(SHOP);
         assertThat(read("topology.hcl"))
@@ -114,7 +113,7 @@ class InitComposeTest extends CommandFixture {
         skep = skep.with(Map.of("API_TOKEN", "snow-drop"));
 
         assertThat(init("-count=1"))
-                .contains("only a digest of API_TOKEN, DB_PASSWORD.")
+                .contains("does not store or show API_TOKEN, DB_PASSWORD.")
                 .doesNotContain("in clear");
 
         assertThat(output(0, "apply", "-auto-approve") + output(0, "state", "pull"))
@@ -127,7 +126,7 @@ class InitComposeTest extends CommandFixture {
         write(".env", "DB_PASSWORD=tiger-lily\nKNOCK_SECRET=22022\nAPI_TOKEN=\"snow\ndrop\"\n");
         write("compose.yaml", read("compose.yaml").replace("[DB_PASSWORD]", "[DB_PASSWORD, API_TOKEN]"));
 
-        assertThat(init()).contains("API_TOKEN seems to be a password", "only a digest of DB_PASSWORD.");
+        assertThat(init()).contains("API_TOKEN seems to be a password", "does not store or show DB_PASSWORD.");
 
         String plan = output(0, "plan", "-full");
         ExpectedWarnings.assertRaised(StackWarnings.PASSWORD_IN_CLEAR, plan);
@@ -139,8 +138,7 @@ class InitComposeTest extends CommandFixture {
         writeService("volumes: [./data:/data, /srv/media:/media]");
         write("data/notes.txt", "keep me\n");
 
-        assertThat(init())
-                .contains("Stop what writes to data, and copy it with its owners to /srv/shop/data on node-2.");
+        assertThat(init()).contains("copy this data with its owners to node-2.", "data to /srv/shop/data");
 
         assertThat(read("topology.hcl"))
                 .contains("shop-files = \"true\"", "\"/srv/media\"", "\"./data\" = \"/srv/shop/data\"")
@@ -176,7 +174,10 @@ class InitComposeTest extends CommandFixture {
         write("app/Dockerfile", "FROM busybox:1\n");
 
         assertThat(init())
-                .contains("web: skep builds its image", "migrate: Its image is pulled", "migrate: It runs as a job");
+                .contains(
+                        "web: skep builds its image",
+                        "migrate: Its image is pulled",
+                        "It runs to completion, as a job");
 
         assertThat(output(0, "validate")).doesNotContain("Warning");
     }
@@ -194,7 +195,7 @@ class InitComposeTest extends CommandFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1 | 1 | host   = host.node-1 | at the address that apply prints
-            4 | 3 | hosts  = [host.node-1, host.node-2, host.node-3] | for each of the site_addresses
+            4 | 3 | hosts  = [host.node-1, host.node-2, host.node-3] | at each of the site_addresses
             """)
     void up_to_three_hosts_serve_a_site(int hosts, int proxies, String line, String advice) throws IOException {
         writeService("user: ann");
@@ -225,8 +226,8 @@ class InitComposeTest extends CommandFixture {
                         "-site=shop.example.org=web",
                         "root@127.0.0.1",
                         "root@localhost"))
-                .contains("Create these DNS records:", "(the address of localhost)", "ssh-keyscan localhost")
-                .containsPattern("shop.example.org +A +127.0.0.1");
+                .contains("point shop.example.org at each of these addresses:", "127.0.0.1, the address of localhost")
+                .contains("ssh-keyscan 127.0.0.1 localhost >> ");
 
         assertThat(read("topology.hcl"))
                 .contains("host \"node-1\"", "host \"localhost\"", "stack.shop.services.web, port = 3000");
@@ -286,6 +287,55 @@ class InitComposeTest extends CommandFixture {
         assertThat(directory).isDirectoryNotContaining("glob:**.hcl");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "8080:80"                                | "8080:81"                                | 1
+            "8000-8090:8000-8090"                    | "8080:80"                                | 1
+            "80:80"                                  | "80:81"                                  | 1
+            "8080:80"                                | { published: 8080, target: 80, mode: host } | 1
+            { published: 8080, target: 80, mode: host } | { published: 8080, target: 80, mode: host } | 0
+            "8080:80"                                | "8080:80/udp"                            | 0
+            "8080:80"                                | "127.0.0.2:8080:80"                      | 0
+            """)
+    void two_services_share_a_published_port_only_if_the_plan_allows_it(String first, String second, int exitCode)
+            throws IOException {
+        write("compose.yaml", """
+                services:
+                  web: { image: "web:1", ports: [%s] }
+                  api: { image: "api:1", ports: [%s] }
+                """.formatted(first, second));
+
+        String report = output(exitCode, "init", "-compose=compose.yaml", "-driver=simulated");
+
+        if (exitCode == 0) {
+            succeed("plan");
+        } else {
+            assertThat(report).contains("compose.yaml:3: web and api both publish 80");
+            assertThat(directory).isDirectoryNotContaining("glob:**.hcl");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            user: ann | 3 | node-2
+            ports: ["80:80"] | 3 | node-1
+            volumes: [/var/run/docker.sock:/var/run/docker.sock, /cache] | 1 | node-1
+            """)
+    void all_that_cannot_move_is_on_one_host(String keys, int managers, String host) throws IOException {
+        write("compose.yaml", """
+                services:
+                  db: { image: "db:1", volumes: [./rows:/rows] }
+                  files: { image: "files:1", volumes: [./files:/files] }
+                  web: { image: "web:1", %s }
+                """.formatted(keys));
+
+        init("-managers=" + managers);
+
+        assertThat(read("topology.hcl").lines().filter(line -> line.startsWith("  host = ")))
+                .hasSizeGreaterThan(1)
+                .containsOnly("  host = host." + host);
+    }
+
     @Test
     void only_the_hosts_that_known_hosts_lacks_are_to_be_scanned() throws IOException {
         writeService("user: ann");
@@ -294,7 +344,7 @@ class InitComposeTest extends CommandFixture {
 
         assertThat(output(0, "init", "-compose=compose.yaml", "root@127.0.0.1", "root@127.0.0.2"))
                 .contains("ssh-keyscan 127.0.0.2")
-                .doesNotContain("ssh-keyscan 127.0.0.1");
+                .doesNotContainPattern("ssh-keyscan.*127.0.0.1");
     }
 
     @Test

@@ -37,9 +37,25 @@ class InitOwnProxyTest extends CommandFixture {
     }
 
     @Test
+    void the_comment_on_host_ports_leads_to_a_service_that_sees_its_clients() throws IOException {
+        write("compose.yaml", "name: blog\nservices: { ssh: { image: 'ssh:1', restart: always, ports: ['2222:22'] } }");
+        succeed("init", "-compose=compose.yaml", "-driver=simulated", "-count=1", "-out=main.hcl");
+        String listing = "host_ports = [\"ssh\"]";
+        String label = "labels = { blog-ports = \"true\" }";
+        assertThat(directory.resolve("main.hcl")).content().contains(listing, label);
+
+        edit("version = 2", "version = 2\n" + listing);
+        edit("swarm { role = \"manager\" }", "swarm {\nrole = \"manager\"\n" + label + "\n}");
+
+        assertThat(unwrappedOutput(0, "plan", "-full"))
+                .contains("mode = \"host\"")
+                .doesNotContain("Warning");
+    }
+
+    @Test
     void several_replicas_stay_in_the_mesh_with_a_note() throws IOException {
         assertThat(init("scale: 2"))
-                .contains("The routing mesh hides its clients' addresses")
+                .contains("Clients' IP addresses are hidden")
                 .doesNotContain("DNS");
     }
 

@@ -5,6 +5,10 @@ import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.text.value.HclLiterals;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,12 +46,19 @@ public record InventoryHost(
         return port == DEFAULT_PORT;
     }
 
-    /**
-     * Returns the command that fetches the host key and adds it to the known_hosts file, where the user can verify it.
-     */
-    public String keyscanCommand() {
-        return "ssh-keyscan " + (hasDefaultPort() ? "" : "-p " + port + " ") + address + " >> "
-                + knownHosts.orElse("~/.ssh/known_hosts");
+    /** Returns as few commands as possible that add the hosts' keys to known_hosts, where the user can verify them. */
+    public static List<String> keyscanCommands(List<InventoryHost> hosts) {
+        record Scan(String options, String file) {}
+        Map<Scan, List<String>> addresses = new LinkedHashMap<>();
+        for (InventoryHost host : hosts) {
+            Scan scan = new Scan(
+                    host.hasDefaultPort() ? "" : "-p " + host.port + " ", host.knownHosts.orElse("~/.ssh/known_hosts"));
+            addresses.computeIfAbsent(scan, _ -> new ArrayList<>()).add(host.address);
+        }
+        return addresses.entrySet().stream()
+                .map(scan -> "ssh-keyscan " + scan.getKey().options() + String.join(" ", scan.getValue()) + " >> "
+                        + scan.getKey().file())
+                .toList();
     }
 
     /**

@@ -2,7 +2,10 @@ package io.skep.drivers.generic.inventory;
 
 import io.skep.drivers.generic.inventory.Inventory.AnsibleVariable;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.data.YamlErrors;
 import io.skep.plans.hcl.data.YamlInput;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.SourceFile;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -38,8 +41,10 @@ record YamlValue(String file, int line, Node node) {
         } catch (YamlInput.NestingTooDeepException e) {
             throw nestingTooDeepError(file + ":" + e.line());
         } catch (MarkedYamlEngineException e) {
+            Diagnostic error = YamlErrors.of(e, new SourceFile(file, text));
             throw new UserError(
-                    file + ":" + YamlInput.line(e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + ".");
+                    file + ":" + error.subject().orElseThrow().start().line() + ": invalid YAML: " + error.detail()
+                            + error.hint().map(hint -> " " + hint).orElse(""));
         } catch (YamlEngineException e) {
             throw new UserError(file + ": invalid YAML: " + e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package io.skep.plans.hcl.data;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Body;
@@ -67,7 +68,9 @@ final class JsonReader {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), source.text())) {
             body = new JsonReader(source, diagnostics, parser, hasTemplates).readBody(fileRange);
         } catch (JacksonException e) {
-            diagnostics.error("Invalid JSON", explain(e), rangeOf(e, source));
+            Diagnostics found = new Diagnostics();
+            found.error("Invalid JSON", explain(e), rangeOf(e, source));
+            PastedText.report(source, found, diagnostics);
         }
         return new Document(source, body);
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.hcl.lexer;
 
+import io.skep.plans.hcl.diagnostic.PastedText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,7 @@ final class SymbolScanner {
             "A carriage return without a line feed is not a valid line ending."
                     + " Save the file with LF or CRLF line endings.",
             0xFEFF,
-            "A byte order mark is allowed only at the start of a file.",
-            0xA0,
-            "This is a non-breaking space. Replace it with a regular space.");
+            "A byte order mark is allowed only at the start of a file.");
 
     private SymbolScanner() {}
 
@@ -81,6 +80,9 @@ final class SymbolScanner {
         String specificAdvice = ADVICE.get(codePoint);
         if (specificAdvice != null) {
             return specificAdvice;
+        }
+        if (PastedText.ODD_SPACE.matcher(Character.toString(codePoint)).matches()) {
+            return "This is " + PastedText.describe((char) codePoint) + ". Replace it with a regular space.";
         }
         if (isCurlyQuote(codePoint)) {
             return "Curly quotes are not valid. Write strings in straight double quotes (\").";

@@ -1,6 +1,7 @@
 package io.skep.plans.hcl.parser;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.plans.hcl.lexer.CommentScanner;
 import io.skep.plans.hcl.lexer.Lexer;
 import io.skep.plans.hcl.lexer.SourceFragment;
@@ -39,7 +40,7 @@ public final class HclSyntax {
         Body body = ParseContext.ofFile(SourceFragment.of(source), dialect, parseDiagnostics)
                 .bodies
                 .parseFile();
-        diagnostics.addInSourceOrder(parseDiagnostics);
+        PastedText.report(source, parseDiagnostics, diagnostics);
         return new Document(source, body);
     }
 

@@ -42,7 +42,7 @@ class RejectionsTest {
                 "a = b & c            ## 1:7-8 Invalid character              ## write \"&&\"",
                 "a = b | c            ## 1:7-8 Invalid character              ## write \"||\"",
                 "a = ${b}             ## 1:5-6 Invalid character              ## written without",
-                "a =\u00a01           ## 1:4-5 Invalid character              ## non-breaking space",
+                "a =\u00a01           ## 1:4-5 Invalid character              ## no-break space",
                 "a = 1 \uFEFF         ## 1:7-8 Invalid character              ## byte order mark",
                 "a = \"x              ## 1:5-7 Unclosed string                ## no closing quote",
                 "a = \"${x\"          ## 1:6-8 Unclosed template sequence     ## no closing brace",

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * has a location in the user's files, so that errors can point there. Not thread-safe.
  */
 final class AdaptedModel {
-    private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<ServiceNote> notes = new LinkedHashSet<>();
     private Mapping model;
 
     AdaptedModel(Mapping model) {
@@ -69,10 +69,10 @@ final class AdaptedModel {
 
     /** Tells the user something about a service. */
     void note(String service, String text) {
-        notes.add(service + ": " + text);
+        notes.add(new ServiceNote(service, text));
     }
 
-    List<String> notes() {
+    List<ServiceNote> notes() {
         return List.copyOf(notes);
     }
 

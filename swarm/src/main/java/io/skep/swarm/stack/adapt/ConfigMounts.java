@@ -14,12 +14,13 @@ record ConfigMounts(ComposeProject project, AdaptedModel adapted, MountSources p
     void replace(ComposeMount mount, List<Path> files) {
         Path source = paths.localPath(mount);
         boolean hidesImage = followsCompose && Files.isDirectory(source);
-        String form = files.size() > 1 ? "a config or secret for each file" : "a " + kindOf(files.getFirst());
-        String caveat =
-                followsCompose && !mount.readOnly() ? " If the service keeps data there, add it to directories." : "";
-        adapted.note(
-                mount.service(),
-                mount.source() + " is not on the nodes, so it is mounted read-only as " + form + "." + caveat);
+        String form = files.size() > 1 ? "Docker configs or secrets" : "a Docker " + kindOf(files.getFirst());
+        adapted.note(mount.service(), mount.source() + " is mounted read-only, as " + form + ".");
+        if (followsCompose && !mount.readOnly()) {
+            adapted.note(
+                    mount.service(),
+                    "If it must write to a mount that became read-only, give that mount a volume in the topology's directories.");
+        }
         adapted.replace(
                 mount.service(), "volumes", mount.entry(), hidesImage ? List.of(emptyDirectory(mount)) : List.of());
         for (Path file : files) {

@@ -68,14 +68,19 @@ public final class Equivalents {
         return adapted.model();
     }
 
-    /** Returns what was changed, one line each. */
-    public List<String> notes() {
+    /** Returns what was changed. */
+    public List<ServiceNote> notes() {
         return adapted.notes();
     }
 
     /** Returns the ports that stay published. */
     public List<PublicPort> publicPorts() {
         return ports.published();
+    }
+
+    /** Returns the services that get their connections through the routing mesh, which hides the clients' addresses. */
+    public List<String> meshServices() {
+        return ports.meshServices();
     }
 
     /** Returns the entries of {@code unpublished} that the files need. */

@@ -242,7 +242,7 @@ final class MountEquivalents {
         } else {
             String key = paths.keyOf(mount, source);
             adapted.note(
-                    mount.service(), mount.source() + " has no data here, so the volume " + key + " takes its place.");
+                    mount.service(), mount.source() + " has no data yet, so the volume " + key + " takes its place.");
             proposeEmpty(mount, key);
         }
     }
@@ -253,7 +253,7 @@ final class MountEquivalents {
         if (access.isSet() && isGlobal(mount) && !ShortVolume.isAbsolute(place)) {
             adapted.note(
                     mount.service(),
-                    "The volume " + place + " belongs to root on each node, unless the image has " + mount.target()
+                    "The volume " + place + " belongs to root on each host, unless the image has " + mount.target()
                             + ".");
         }
         remember(mount, place, access, Optional.empty());
@@ -309,7 +309,7 @@ final class MountEquivalents {
         String path = pathOnHost(mount, source);
         adapted.note(
                 mount.service(),
-                mount.source() + " holds data, so the service mounts your copy of it at " + path + " on one host.");
+                mount.source() + " holds data, so the service mounts your copy of it at " + path + ".");
         Optional<String> checksum = paths.editableFiles(mount).checksum();
         if (checksum.isPresent()) {
             adapted.note(
@@ -328,7 +328,8 @@ final class MountEquivalents {
 
     private String adviceForEdits(ComposeMount mount) {
         Optional<String> forSettings = fitsConfigs(mount)
-                ? Optional.of("If the service only reads it, mount it with ro and remove it from directories.")
+                ? Optional.of(
+                        "If the service only reads it, mount it with :ro, and remove it from the topology's directories.")
                 : Optional.empty();
         return sources.advice(mount)
                 .or(() -> forSettings)
@@ -358,7 +359,7 @@ final class MountEquivalents {
             if (!isGlobal(mount)) {
                 constrain(
                         mount,
-                        "It uses the Docker socket, so it runs on a manager. It sees only that node's containers.",
+                        "It uses the Docker socket, so it runs on a manager. It sees only that host's containers.",
                         "node.role==manager");
                 groups.requireManager(mount.service());
             }
@@ -368,10 +369,10 @@ final class MountEquivalents {
                     "/etc/timezone is not mounted, because newer systems lack it. Set TZ if the service needs it.");
             replace(mount, List.of());
         } else if (source.equals("/etc/localtime") && !mount.readOnly()) {
-            adapted.note(mount.service(), "/etc/localtime is the node's own, so it is mounted read-only.");
+            adapted.note(mount.service(), "/etc/localtime is the host's own, so it is mounted read-only.");
             replace(mount, List.of(mount.from(source, true)));
         } else if (SYSTEM_PATH.matcher(source).matches() || isGlobal(mount)) {
-            adapted.note(mount.service(), source + " is that of the node that runs the service.");
+            adapted.note(mount.service(), source + " is that of whichever host runs the service.");
         } else {
             pin(mount);
             absolute.add(mount);

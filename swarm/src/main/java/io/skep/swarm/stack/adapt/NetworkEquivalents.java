@@ -46,7 +46,7 @@ record NetworkEquivalents(ServiceTraits service, AdaptedModel adapted) {
     /** Compose ignores the ports of such a service too. */
     private void joinHostNetwork(SourceRange location) {
         String name = service.name();
-        adapted.note(name, "It uses its node's network. Allow its ports in the firewall if others connect to it.");
+        adapted.note(name, "It uses its host's network. Allow its ports in the firewall if others connect to it.");
         adapted.set(adapted.service(name).without("network_mode").without("ports"), "services", name);
         adapted.set(AdaptedModel.mapping(Map.of("external", "true", "name", "host"), location), "networks", HOST_KEY);
         adapted.set(new Mapping(Map.of(), location), "services", name, "networks", HOST_KEY);
@@ -69,7 +69,7 @@ record NetworkEquivalents(ServiceTraits service, AdaptedModel adapted) {
                 .toList();
         if (service.isConnectedToAs(containerName) && !containerName.equals(service.name())) {
             adapted.note(
-                    service.name(), "Other services connect to it as " + containerName + ", so that becomes an alias.");
+                    service.name(), "Other services connect to it as " + containerName + ", which stays possible.");
         }
         adapted.set(networks, "services", service.name(), "networks");
         for (String network : networks.entries().keySet()) {

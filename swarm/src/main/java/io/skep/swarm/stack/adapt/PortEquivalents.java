@@ -45,7 +45,34 @@ final class PortEquivalents {
             for (YamlNode entry : service.items("ports")) {
                 PortRange.parse(entry).ifPresent(port -> adapt(name, entry, port));
             }
+            noteOpenPorts(name);
         });
+        meshServices()
+                .forEach(name ->
+                        adapted.note(name, "Clients' IP addresses are hidden. A comment in the topology has the fix."));
+    }
+
+    private void noteOpenPorts(String service) {
+        List<String> open = published.stream()
+                .filter(port -> port.service().equals(service))
+                .map(PublicPort::text)
+                .distinct()
+                .toList();
+        if (!open.isEmpty()) {
+            adapted.note(
+                    service,
+                    (open.size() == 1 ? "Port %s is" : "Ports %s are").formatted(String.join(", ", open))
+                            + " open to everyone.");
+        }
+    }
+
+    List<String> meshServices() {
+        return published.stream()
+                .filter(port -> port.range().mode().equals("ingress"))
+                .map(PublicPort::service)
+                .filter(service -> !adaptation.hostPorts().contains(service))
+                .distinct()
+                .toList();
     }
 
     List<PublicPort> published() {
@@ -93,16 +120,7 @@ final class PortEquivalents {
         if (reason.isPresent()) {
             withdraw(service, entry, port, reason.get());
         } else {
-            PublicPort kept = new PublicPort(service, port);
-            published.add(kept);
-            adapted.note(service, "Port " + kept.text() + " is open to everyone, as the file publishes it.");
-            if (port.mode().equals("ingress") && !adaptation.hostPorts().contains(service)) {
-                adapted.note(
-                        service,
-                        "The routing mesh hides its clients' addresses. If it needs them, list it in the adapt block's host_ports,"
-                                + " and give its host the node label " + HostPorts.label(project.name())
-                                + " = \"true\".");
-            }
+            published.add(new PublicPort(service, port));
         }
     }
 
@@ -118,7 +136,9 @@ final class PortEquivalents {
                     + " on each node keep it closed.";
             noticesByUnpublishedPort.put(
                     name,
-                    StackWarnings.PORT_NOT_PUBLISHED.at(entry.range(), note).withHint(hint));
+                    StackWarnings.PORT_NOT_PUBLISHED
+                            .at(entry.range(), note + " Other services reach it as " + name + ".")
+                            .withHint(hint));
         }
     }
 
@@ -131,8 +151,7 @@ final class PortEquivalents {
             return Optional.of("the proxy serves it.");
         }
         if (!ALL_ADDRESSES.matcher(address).matches()) {
-            return Optional.of("a swarm cannot keep it to " + address + ". Other services reach it as " + service + ":"
-                    + port.target().first() + ".");
+            return Optional.of("a swarm cannot limit it to " + address + ".");
         }
         return port.published().first() == 0
                 ? Optional.of("it has no fixed number for the firewall to open.")

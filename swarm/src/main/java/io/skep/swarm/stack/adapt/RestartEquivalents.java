@@ -73,7 +73,7 @@ record RestartEquivalents(ServiceTraits service, AdaptedModel adapted) {
     }
 
     private void makeJob(String reason) {
-        adapted.note(service.name(), "It runs as a job, because " + reason);
+        adapted.note(service.name(), "It runs to completion, as a job, because " + reason);
         Mapping deploy = adapted.service(service.name()).mapping("deploy");
         Mapping ofJob = deploy.with("mode", YamlNode.stringScalar("replicated-job", deploy.range()))
                 .without("update_config")

@@ -41,7 +41,7 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
         String dockerfile =
                 new FilePaths(context).rebase(build.text("dockerfile").orElse("Dockerfile"));
         if (build.has("dockerfile_inline") || Files.exists(project.files().path(dockerfile))) {
-            adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the nodes.");
+            adapted.note(name, "skep builds its image with your local Docker Engine, and copies it to the hosts.");
             Path topologyDirectory = project.files().path("");
             if (topologyDirectory.startsWith(project.files().path(context).normalize())) {
                 adapted.note(
@@ -71,7 +71,8 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
             String restart = service.text("restart").orElse("");
             SourceRange location = service.keyRange("restart");
             if (new ServiceTraits(project, name).isAwaited("service_completed_successfully")) {
-                adapted.note(name, "It runs as a job, because another service waits for it to complete.");
+                adapted.note(
+                        name, "It runs to completion, as a job, because another service waits for it to complete.");
                 adapted.set(YamlNode.stringScalar("replicated-job", location), "services", name, "deploy", "mode");
             } else if (restart.equals("no") || restart.startsWith("on-failure")) {
                 adapted.note(name, "\"restart: " + restart + "\" becomes a restart policy.");
@@ -135,7 +136,7 @@ record ServiceEquivalents(ComposeProject project, AdaptedModel adapted) {
                 adapted.set(networks, "services", name, "networks");
             }
             if (!networks.mapping(network).texts("aliases").contains(alias)) {
-                adapted.note(name, "Other services connect to it as " + alias + ", so that becomes an alias.");
+                adapted.note(name, "Other services connect to it as " + alias + ", which stays possible.");
                 adapted.add(YamlNode.stringScalar(alias, location), "services", name, "networks", network, "aliases");
             }
         }

@@ -41,7 +41,8 @@ public record SourceMounts(ComposeProject project, AdaptedModel adapted, MountSo
     /** Returns what to do so that releases arrive, if a mount that stays holds the sources of its service. */
     Optional<String> advice(ComposeMount mount) {
         return sourcesOf(mount).map(sources -> {
-            String entry = "set `\"" + paths.recordedAs(mount) + "\" = \"" + IMAGE + "\"` in directories.";
+            String entry =
+                    "set `\"" + paths.recordedAs(mount) + "\" = \"" + IMAGE + "\"` in the topology's directories.";
             return "To release its code with the image, " + preparation(mount, sources) + entry;
         });
     }
@@ -89,7 +90,7 @@ public record SourceMounts(ComposeProject project, AdaptedModel adapted, MountSo
                 mount.service(),
                 mount.source() + " is not mounted, because each release has that code in its image. Files that"
                         + " .dockerignore excludes are missing, and what the service writes to " + mount.target()
-                        + " is lost with its task.");
+                        + " is lost when it restarts.");
         for (YamlNode entry : adapted.service(mount.service()).items("volumes")) {
             if (entry.equals(mount.entry()) || shieldsBuildOutput(entry, mount)) {
                 adapted.replace(mount.service(), "volumes", entry, List.of());

@@ -70,7 +70,7 @@ record StartEquivalents(ServiceTraits service, AdaptedModel adapted) {
         if (check.has("test")) {
             adapted.note(
                     service.name(),
-                    "Others reach it only once its health check passes, and Swarm stops it if it turns unhealthy.");
+                    "A container gets no traffic until it is healthy, and is replaced if it turns unhealthy.");
         }
     }
 

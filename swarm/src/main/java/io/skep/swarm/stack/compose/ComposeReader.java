@@ -164,6 +164,18 @@ public final class ComposeReader {
                     parsed.literalLines(),
                     "docker compose rejects this, so skep takes the value literally, with its quotes. Escape a quote inside a value with a backslash.",
                     location);
+            warn(
+                    StackWarnings.ENV_FILE_MALFORMED,
+                    path,
+                    parsed.fenceLines(),
+                    "a Markdown code fence sets no variable, and docker compose rejects it. Remove it.",
+                    location);
+            warn(
+                    StackWarnings.ENV_FILE_MALFORMED,
+                    path,
+                    parsed.oddNameLines(),
+                    "a no-break space, or a character like it, becomes part of the variable's name. Remove it.",
+                    location);
             if (format == EnvFormat.SERVICE) {
                 warn(
                         StackWarnings.DIFFERS_FROM_STACK_DEPLOY,

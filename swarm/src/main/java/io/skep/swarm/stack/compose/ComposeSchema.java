@@ -88,12 +88,15 @@ public final class ComposeSchema {
                     .toList();
             boolean hasNestedError =
                     byPath.keySet().stream().anyMatch(other -> !other.equals(path) && other.startsWith(path));
+            // All keys of a mapping that is indented wrongly get the same hint, and one of them is enough.
+            Set<String> hints = new HashSet<>();
             for (Error error : causes.isEmpty() && !hasNestedError ? List.of(errors.getFirst()) : causes) {
                 SourceRange location = locate(model, error);
-                if (reported.add(location)) {
+                Optional<String> hint = hint(error, errors);
+                if (hint.map(hints::add).orElse(true) && reported.add(location)) {
                     Diagnostic violation = diagnostic(
                             error, causes.isEmpty() ? describeAllowedTypes(errors) : describeCause(error), location);
-                    diagnostics.add(hint(error, errors).map(violation::withHint).orElse(violation));
+                    diagnostics.add(hint.map(violation::withHint).orElse(violation));
                 }
             }
         });
@@ -133,7 +136,9 @@ public final class ComposeSchema {
         return "must be " + String.join(" or ", allowed) + ", not "
                 + typeName(found.getNodeType().name().toLowerCase(Locale.ROOT))
                 + (allowed.contains("a string") && (found.isNumber() || found.isBoolean())
-                        ? ". Put the value in quotes"
+                        ? ". "
+                                + SchemaHints.asString(
+                                        errors.getFirst().getInstanceLocation().getName(-1))
                         : "");
     }
 

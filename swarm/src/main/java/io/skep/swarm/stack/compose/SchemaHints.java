@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -54,13 +56,36 @@ final class SchemaHints {
         }
     }
 
+    /** Says how to write a number or a boolean as the string that a key needs. Quotes alone do not always give one. */
+    static String asString(String key) {
+        return switch (key) {
+            case "delay",
+                    "interval",
+                    "monitor",
+                    "pull_refresh_after",
+                    "start_interval",
+                    "start_period",
+                    "stop_grace_period",
+                    "timeout",
+                    "window" -> "Add a unit, as in 30s or 5m";
+            case "memory" -> "Add a unit, as in 512M";
+            case "restart" -> "Write always, unless-stopped, on-failure or \"no\"";
+            default -> "Put the value in quotes";
+        };
+    }
+
     /** Returns a hint for a key that the mapping at this path must not have. */
     Optional<String> forUnknownKey(List<String> path, String key, JsonNode mapping) {
         if (path.size() == 2 && keysAt(List.of()).contains(path.getLast()) && !isService(mapping)) {
             return Optional.of("\"" + path.getLast() + "\" belongs at the top level, without indentation.");
         }
+        if (isKeyOfItsSection(path)
+                && !isService(mapping)
+                && NameSuggester.closest(key, keysAt(path)).isEmpty()) {
+            return Optional.of(oneLevelDeeper(path));
+        }
         if (isListItem(path) && mapping.size() == 1) {
-            return NameSuggester.hint(key, keysAt(path)).or(() -> Optional.of(accidentalMapping(path)));
+            return NameSuggester.hint(key, keysAt(path)).or(() -> Optional.of(accidentalMapping(path, mapping)));
         }
         if (isService(mapping.path(key))) {
             return Optional.of("If \"" + key + "\" is a service, it belongs directly under services.");
@@ -71,10 +96,10 @@ final class SchemaHints {
     /** Returns a hint for a value that has none of the allowed types, which are those of JSON. */
     Optional<String> forWrongType(List<String> path, JsonNode value, List<String> allowed) {
         if (isListItem(path) && value.isObject() && allowed.contains("string")) {
-            return Optional.of(accidentalMapping(path));
+            return Optional.of(accidentalMapping(path, value));
         }
-        if (path.size() == 2 && keysAt(path).contains(path.getLast())) {
-            return rightPlace(path.subList(0, 1), path.getLast());
+        if (isKeyOfItsSection(path)) {
+            return Optional.of(oneLevelDeeper(path));
         }
         if (allowed.contains("array") && !value.isNull()) {
             return Optional.of("Start each item on a line of its own, with a dash and a space: - "
@@ -86,10 +111,22 @@ final class SchemaHints {
         return Optional.empty();
     }
 
-    private static String accidentalMapping(List<String> itemPath) {
+    /** Returns whether a key of a service, a volume or the like stands where their names do. */
+    private boolean isKeyOfItsSection(List<String> path) {
+        return path.size() == 2 && keysAt(path).contains(path.getLast());
+    }
+
+    private static String oneLevelDeeper(List<String> path) {
+        return belongs(path.getLast(), List.of(path.getFirst(), ANY), List.of());
+    }
+
+    private static String accidentalMapping(List<String> itemPath, JsonNode item) {
         String sample = SAMPLE_ITEMS.get(itemPath.get(itemPath.size() - 2));
-        return "A colon before a space makes the item a mapping. "
-                + (sample == null ? "Put the whole item in quotes." : "Write it as: - " + sample);
+        String cause = "A colon before a space makes the item a mapping. ";
+        if (item.propertyNames().stream().anyMatch(key -> key.contains("="))) {
+            return cause + "Put the whole item in quotes: - \"KEY=some: text\"";
+        }
+        return cause + (sample == null ? "Put the whole item in quotes." : "Write it as: - " + sample);
     }
 
     /** Names the nearest place that allows a key. */
@@ -99,17 +136,27 @@ final class SchemaHints {
                 .map(Map.Entry::getKey)
                 .filter(place -> place.isEmpty() || path.isEmpty() || sharedLength(place, path) > 0)
                 .min(Comparator.comparingInt(place -> place.size() - 2 * sharedLength(place, path)))
-                .map(place -> "\"" + key + "\" belongs " + describe(place, path) + ".");
+                .map(place -> belongs(key, place, path));
     }
 
-    private static String describe(List<String> place, List<String> path) {
+    /** Draws the place if it is below a name that the path does not have, such as that of the service. */
+    private static String belongs(String key, List<String> place, List<String> path) {
+        String subject = "\"" + key + "\" belongs ";
         if (place.isEmpty()) {
-            return "at the top level, without indentation";
+            return subject + "at the top level, without indentation.";
         }
         int shared = sharedLength(place, path);
         List<String> named = new ArrayList<>(path.subList(0, shared));
         named.addAll(place.subList(shared, place.size()));
-        return "directly under " + String.join(".", named);
+        if (!named.contains(ANY)) {
+            return subject + "directly under " + String.join(".", named) + ".";
+        }
+        named.replaceAll(name -> name.equals(ANY) ? "NAME" : name);
+        named.add(key);
+        return IntStream.range(0, named.size())
+                .mapToObj(depth -> "\n" + "  ".repeat(depth + 1) + named.get(depth) + ":")
+                .collect(Collectors.joining(
+                        "", subject + "inside one of the " + place.getFirst() + ", indented like this:", ""));
     }
 
     private List<String> keysAt(List<String> path) {

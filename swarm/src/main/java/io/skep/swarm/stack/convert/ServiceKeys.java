@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.text.value.NameSuggester;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
 import io.skep.swarm.warning.StackWarnings;
@@ -132,10 +133,18 @@ public final class ServiceKeys {
         }
         return service.text("restart")
                 .filter(policy -> !Set.of("", "always", "unless-stopped").contains(policy))
-                .map(policy -> new Reason(
-                        StackWarnings.RESTART_IGNORED,
-                        "A swarm restarts a task even if it has succeeded. Set deploy.restart_policy.condition to "
-                                + (policy.startsWith("on-failure") ? "on-failure" : "none") + "."));
+                .map(policy -> new Reason(StackWarnings.RESTART_IGNORED, restartAdvice(policy)));
+    }
+
+    /** Does not quote the value, which may come from a sensitive variable. */
+    private static String restartAdvice(String policy) {
+        if (policy.matches("no|on-failure(:.*)?")) {
+            return "A swarm restarts a task even if it has succeeded. Set deploy.restart_policy.condition to "
+                    + (policy.equals("no") ? "none." : "on-failure.");
+        }
+        return "Docker has no such restart policy, so the service always restarts. "
+                + NameSuggester.hint(policy.split(":", 2)[0], List.of("always", "unless-stopped", "on-failure", "no"))
+                        .orElse("Write always, unless-stopped, on-failure or \"no\".");
     }
 
     private static Optional<Reason> runtimeReason(Mapping service) {

@@ -13,7 +13,9 @@ import java.util.SequencedMap;
  * @param attributes the stack's name, files and profiles, as its block sets them
  * @param adaptation the content of the stack's {@code adapt} block
  * @param publicPorts the ports that stay published, as a firewall lists them
- * @param notes what was changed or is left to do, one line each
+ * @param meshServices the services that do not see their clients' addresses
+ * @param notes what differs from the Compose files
+ * @param warnings what a plan will warn of
  */
 public record AdaptedStack(
         String name,
@@ -22,9 +24,11 @@ public record AdaptedStack(
         Adaptation adaptation,
         List<ServedSite> sites,
         List<String> publicPorts,
+        List<String> meshServices,
         List<EdgeService> edgeServices,
         List<DataGroup> data,
-        List<String> notes) {
+        List<GroupedNotes> notes,
+        List<String> warnings) {
 
     /** Returns the label of the stack's block. Unlike a project's name, it must start with a letter. */
     public String label() {

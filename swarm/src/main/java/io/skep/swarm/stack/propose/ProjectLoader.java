@@ -7,6 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.topology.Beside;
+import io.skep.plans.warning.TopologyWarnings;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.compose.ComposeDefaults;
 import io.skep.swarm.stack.compose.ComposeFiles;
@@ -90,11 +91,13 @@ record ProjectLoader(Beside files, ProjectFiles selected) {
         }
     }
 
-    /** A refusal also names the unset variables, because an empty value is often the cause of an error. */
+    /** A refusal also names unset variables and no-break spaces, because they are often the cause of an error. */
     void requireNoErrors(Diagnostics... stages) {
         List<Diagnostic> causes = Stream.of(stages)
                 .flatMap(stage -> stage.list().stream())
-                .filter(diagnostic -> diagnostic.isError() || StackWarnings.VARIABLE_NOT_SET.matches(diagnostic))
+                .filter(diagnostic -> diagnostic.isError()
+                        || StackWarnings.VARIABLE_NOT_SET.matches(diagnostic)
+                        || TopologyWarnings.NO_BREAK_SPACE.matches(diagnostic))
                 .toList();
         if (causes.stream().anyMatch(Diagnostic::isError)) {
             throw refusal(causes, "");
@@ -124,7 +127,7 @@ record ProjectLoader(Beside files, ProjectFiles selected) {
 
     private UserError refusal(List<Diagnostic> causes, String advice) {
         return new UserError(causes.stream()
-                .map(cause -> "  " + describe(cause) + sourceLine(cause))
+                .map(cause -> "  - " + describe(cause).replace("\n", "\n    ") + sourceLine(cause))
                 .distinct()
                 .collect(Collectors.joining(
                         "\n", "Cannot deploy " + selected.paths().getFirst() + ", so no file was written:\n", advice)));

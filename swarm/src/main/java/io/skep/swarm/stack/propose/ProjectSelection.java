@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.PublicPort;
+import io.skep.swarm.stack.adapt.ServiceNote;
 import io.skep.swarm.stack.compose.ComposeDefaults;
 import io.skep.swarm.stack.compose.PortRange;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
@@ -39,7 +40,7 @@ record ProjectSelection(ComposeProject project, Optional<List<String>> envFiles)
         return attributes;
     }
 
-    /** Says what each further file and each profile adds, and what is left out. */
+    /** Says what each further file and each profile adds, and which files are left out. */
     List<String> notes(List<PublicPort> ports) {
         List<String> notes = new ArrayList<>();
         for (String path : project.paths().subList(1, project.paths().size())) {
@@ -54,7 +55,7 @@ record ProjectSelection(ComposeProject project, Optional<List<String>> envFiles)
                 .forEach(path -> notes.add(
                         path + " is not part of the stack. To deploy it too, add it to the stack's \"compose\"."));
         project.profiles().forEach(profile -> notes.add(profileNote(profile, ports)));
-        notes.addAll(skippedServiceNotes());
+
         return notes;
     }
 
@@ -67,15 +68,17 @@ record ProjectSelection(ComposeProject project, Optional<List<String>> envFiles)
                 + opened(ports, port -> added.contains(port.service())) + ".";
     }
 
-    private List<String> skippedServiceNotes() {
+    List<ServiceNote> skippedServiceNotes() {
         Mapping all = project.model().mapping("services");
         List<String> skipped = new ArrayList<>(all.entries().keySet());
         skipped.removeAll(project.services().keySet());
         return skipped.stream()
-                .map(service -> service + ": It is skipped. To deploy it, add "
-                        + HclLiterals.string(
-                                all.mapping(service).texts("profiles").getFirst())
-                        + " to the stack's \"profiles\".")
+                .map(service -> new ServiceNote(
+                        service,
+                        "It is skipped. To deploy it, add "
+                                + HclLiterals.string(
+                                        all.mapping(service).texts("profiles").getFirst())
+                                + " to the stack's \"profiles\"."))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.PublicPort;
+import io.skep.swarm.stack.adapt.ServiceNote;
 import io.skep.swarm.stack.compose.ComposeMerger;
 import io.skep.swarm.stack.compose.PortRange;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
@@ -89,15 +90,17 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
      * Notes variables such as {@code APP_URL=http://localhost:3000}, with which an application would redirect browsers
      * to localhost.
      */
-    List<String> localUrlNotes() {
-        List<String> notes = new ArrayList<>();
+    List<ServiceNote> localUrlNotes() {
+        List<ServiceNote> notes = new ArrayList<>();
         for (ServedSite site : sites) {
             ComposeMerger.strings(project.model().mapping("services").mapping(site.service()), "environment")
                     .forEach((name, value) -> {
                         if (name.toLowerCase(Locale.ROOT).endsWith("url")
                                 && value.matches("https?://localhost(:\\d+)?/?")) {
-                            notes.add(site.service() + ": " + name + " is " + value
-                                    + ". If that is the site's address, change it to name " + site.domain() + ".");
+                            notes.add(new ServiceNote(
+                                    site.service(),
+                                    name + " is " + value + ". If that is the site's address, change it to name "
+                                            + site.domain() + "."));
                         }
                     });
         }

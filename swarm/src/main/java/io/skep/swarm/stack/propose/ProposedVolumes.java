@@ -6,6 +6,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.KnownImageVolumes;
 import io.skep.swarm.stack.adapt.AnonymousMounts;
 import io.skep.swarm.stack.adapt.ComposeProject;
+import io.skep.swarm.stack.adapt.ServiceNote;
 import io.skep.swarm.stack.adapt.ServiceTraits;
 import io.skep.swarm.stack.adapt.SourceMounts;
 import io.skep.swarm.stack.compose.ComposeMerger;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 public final class ProposedVolumes {
     private final ComposeProject project;
     private final Map<String, String> entries = new LinkedHashMap<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<ServiceNote> notes = new ArrayList<>();
 
     public ProposedVolumes(ComposeProject project) {
         this.project = project;
@@ -65,7 +66,7 @@ public final class ProposedVolumes {
         return all;
     }
 
-    public List<String> notes() {
+    public List<ServiceNote> notes() {
         return List.copyOf(notes);
     }
 
@@ -131,23 +132,29 @@ public final class ProposedVolumes {
                         AnonymousMounts.coveredPaths(definition).stream(), paths(service).stream())
                 .anyMatch(KnownImageVolumes.UNDECIDED_PATHS::contains);
         if (isUndecided && !hasPlaceForData) {
-            notes.add(service.name() + ": The image's tag does not tell whether it has a VOLUME, or where, so skep"
-                    + " declares no volume. Files outside its mounts are lost with each task. To keep them, mount a"
-                    + " volume at its data directory. The first apply reads the image, and names each VOLUME.");
+            notes.add(
+                    new ServiceNote(
+                            service.name(),
+                            "The image's tag does not tell where it keeps data, so skep adds no volume."
+                                    + " If there is data to keep across restarts, mount a volume for it. The first apply names each VOLUME of the image."));
         }
     }
 
     private void propose(ServiceTraits service, String path) {
         if (!service.hasOneReplica()) {
-            notes.add(service.name() + ": Each task has its own files in " + path
-                    + ", and they are lost with it. To share"
-                    + " a volume on one host instead, add the path to the stack's " + AnonymousMounts.FIELD + ".");
+            notes.add(new ServiceNote(
+                    service.name(),
+                    "Each container has its own files in " + path + ", and loses them when it restarts."));
+            notes.add(new ServiceNote(
+                    service.name(),
+                    "To let its containers share a volume on one host, add the path to " + AnonymousMounts.FIELD
+                            + " in the topology."));
             return;
         }
         String key = freeKey(service.name() + "-" + path.substring(path.lastIndexOf('/') + 1));
         entries.put(service.name() + ":" + path, key);
-        notes.add(service.name() + ": A swarm loses the anonymous volume at " + path
-                + " with each task, so the new volume " + key + " takes its place. It starts empty.");
+        notes.add(new ServiceNote(
+                service.name(), path + " gets the new, empty volume " + key + ", to survive restarts."));
     }
 
     private String freeKey(String name) {

@@ -18,6 +18,7 @@ import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.Equivalents;
 import io.skep.swarm.stack.adapt.HostPorts;
 import io.skep.swarm.stack.adapt.PublicPort;
+import io.skep.swarm.stack.adapt.ServiceNote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Proposes a stack's {@code adapt} block for {@code skep init -compose}. It decides which ports a proxy serves and what
@@ -59,6 +61,7 @@ public final class StackAdapter {
                 new Adaptation(Adaptation.NEWEST_VERSION, sites.proxied(), List.of(), hostPorts, Map.of(), Map.of());
         Equivalents equivalents = new Equivalents(project, undecided, true, Value.NOTHING, problems);
         equivalents.publicPorts().forEach(sites::requireFreeForProxy);
+        new PortConflicts(project, hostPorts).check(equivalents.publicPorts(), problems);
         loader.requireNoErrors(project.reader().diagnostics(), problems);
 
         Map<String, String> directories = new LinkedHashMap<>();
@@ -75,12 +78,6 @@ public final class StackAdapter {
         loader.requireNoErrors(remaining);
         equivalents.adaptNames(() -> resources);
 
-        List<String> notes = new ArrayList<>(selection.notes(equivalents.publicPorts()));
-        notes.addAll(equivalents.notes());
-        notes.addAll(volumes.notes());
-        notes.addAll(sites.localUrlNotes());
-        passwordNote(remaining).ifPresent(notes::add);
-        remaining.forEach(warning -> notes.add("The plan will warn: " + ProjectLoader.describe(warning)));
         return new AdaptedStack(
                 project.name(),
                 project.paths(),
@@ -91,9 +88,31 @@ public final class StackAdapter {
                         .map(PublicPort::text)
                         .distinct()
                         .toList(),
+                equivalents.meshServices(),
                 equivalents.edgeServices(),
                 equivalents.data(),
-                notes);
+                notes(equivalents, sites, remaining),
+                remaining.list().stream()
+                        .map(ProjectLoader::describe)
+                        .distinct()
+                        .toList());
+    }
+
+    private List<GroupedNotes> notes(Equivalents equivalents, ProposedSites sites, Diagnostics warnings) {
+        List<ServiceNote> ofServices = Stream.of(
+                        selection.skippedServiceNotes(), equivalents.notes(), volumes.notes(), sites.localUrlNotes())
+                .flatMap(List::stream)
+                .toList();
+        List<GroupedNotes> notes = new ArrayList<>();
+        selection.notes(equivalents.publicPorts()).stream()
+                .distinct()
+                .map(GroupedNotes::aboutProject)
+                .forEach(notes::add);
+        notes.addAll(GroupedNotes.of(
+                ofServices,
+                List.copyOf(project.model().mapping("services").entries().keySet())));
+        passwordNote(warnings).map(GroupedNotes::aboutProject).ifPresent(notes::add);
+        return notes;
     }
 
     private Optional<String> passwordNote(Diagnostics warnings) {
@@ -103,7 +122,7 @@ public final class StackAdapter {
                 .toList();
         return hidden.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Plans and states hold only a digest of " + Wording.list(hidden, 5) + ".");
+                : Optional.of("skep does not store or show " + Wording.list(hidden, 5) + ".");
     }
 
     private List<Resource> load(Adaptation adaptation, Diagnostics diagnostics) {

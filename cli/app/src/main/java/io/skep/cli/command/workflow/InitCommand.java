@@ -1,7 +1,9 @@
 package io.skep.cli.command.workflow;
 
+import io.skep.cli.init.InitSummary;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.starter.ComposeStarter;
+import io.skep.cli.starter.ComposeStarter.StarterReport;
 import io.skep.cli.starter.StarterHost;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.generic.inventory.AnsibleInventoryReader;
@@ -10,8 +12,10 @@ import io.skep.drivers.generic.inventory.Inventory;
 import io.skep.drivers.generic.inventory.InventoryHost;
 import io.skep.drivers.generic.inventory.VagrantInventory;
 import io.skep.drivers.generic.sshconfig.LocalUser;
+import io.skep.plans.core.config.files.MiscasedFiles;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.ValuePrinter;
@@ -23,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,7 +142,7 @@ public final class InitCommand extends ChildCommand {
                 && vagrant == null
                 && ansible == null
                 && compose.driver().isEmpty()) {
-            out().println(addToTopology() + nextCommand("apply"));
+            print(addToTopology(), List.of(), List.of());
             return ExitCode.SUCCESS.number();
         }
         if (deploysCompose && Files.exists(skep().directory().resolve(outputFile))) {
@@ -156,8 +162,7 @@ public final class InitCommand extends ChildCommand {
                 throw new UserError("-driver creates the hosts, so it cannot be combined with existing hosts or -key.");
             }
             int count = compose.hostCount();
-            out().println(writeForCompose(StarterHost.created(driver.get(), count, managerCount(count)))
-                    + nextCommand("apply"));
+            print(writeForCompose(StarterHost.created(driver.get(), count, managerCount(count))), List.of(), List.of());
             return ExitCode.SUCCESS.number();
         }
         if (hosts.isEmpty() && inventory.isPresent()) {
@@ -167,7 +172,7 @@ public final class InitCommand extends ChildCommand {
         if (hosts.isEmpty()) {
             throw new UserError(
                     "No hosts were specified. Run one of: skep init -example quickstart, skep init ssh://user@host,"
-                            + " skep init -vagrant FILE, skep init -ansible INVENTORY");
+                            + " skep init -vagrant FILE, skep init -ansible INVENTORY" + miscasedFiles());
         }
         Set<String> managerGroup = inventory.map(Inventory::managers).orElse(Set.of());
         List<InventoryHost> managerHosts = selectManagers(
@@ -177,30 +182,29 @@ public final class InitCommand extends ChildCommand {
                         .toList(),
                 notes);
         if (deploysCompose) {
-            printSummary(writeForCompose(StarterHost.existing(hosts, managerHosts)), hosts, notes, "apply");
+            print(writeForCompose(StarterHost.existing(hosts, managerHosts)), notes, keyTasks(hosts));
         } else {
             files.write(outputFile, GeneratedFiles.format(outputFile, topologyOf(hosts, managerHosts)));
-            printSummary(
-                    "Wrote " + outputFile + ": " + Wording.count(hosts.size(), "host") + ", including "
-                            + Wording.count(managerHosts.size(), "manager") + ".\n",
-                    hosts,
-                    notes,
-                    "plan");
+            String written = "Wrote " + outputFile + ": " + Wording.count(hosts.size(), "host") + ", including "
+                    + Wording.count(managerHosts.size(), "manager") + ".";
+            out().println(summary().notes(written, notes)
+                    + summary().next(keyTasks(hosts), skep().invocation() + " plan"));
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private String writeForCompose(List<StarterHost> hosts) {
+    private StarterReport writeForCompose(List<StarterHost> hosts) {
         return compose.write(starter(), outputFile, hosts);
     }
 
-    private String addToTopology() {
+    private StarterReport addToTopology() {
         Optional<String> file = Optional.of(outputFile)
                 .filter(_ -> spec.commandLine().getParseResult().hasMatchedOption("--out"));
         return compose.add(starter(), file, skep().context().components().get().blocks())
                 .orElseThrow(() -> new UserError(
                         "No hosts were specified. Add your servers, such as root@192.0.2.1, or a driver that creates them,"
-                                + " such as -driver=hetzner. To try it without servers, add -driver=simulated."));
+                                + " such as -driver=hetzner. To try it without servers, add -driver=simulated."
+                                + miscasedFiles()));
     }
 
     private ComposeStarter starter() {
@@ -290,23 +294,33 @@ public final class InitCommand extends ChildCommand {
         }
     }
 
-    private void printSummary(String written, List<InventoryHost> hosts, List<String> notes, String command) {
-        StringBuilder text = new StringBuilder(written);
-        notes.forEach(note -> text.append("  ").append(note).append('\n'));
-        Path home = LocalUser.current(skep().context().environment()).home();
-        List<InventoryHost> unknown = hosts.stream()
-                .filter(host -> !host.isKnown(skep().directory(), home))
-                .toList();
-        if (!unknown.isEmpty()) {
-            text.append(
-                    "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
-            unknown.forEach(
-                    host -> text.append("  ").append(host.keyscanCommand()).append('\n'));
-        }
-        out().println(text + nextCommand(command));
+    /** Names the files that the user may take for the directory's topology. */
+    private String miscasedFiles() {
+        return MiscasedFiles.ofTopology(LocalDirectory.list(skep().directory())).stream()
+                .map(warning -> "\n" + warning.detail() + " " + warning.hint().orElseThrow())
+                .collect(Collectors.joining());
     }
 
-    private String nextCommand(String command) {
-        return "\nThen run: " + skep().invocation() + " " + command;
+    private void print(StarterReport report, List<String> inventoryNotes, List<String> keyTasks) {
+        List<String> tasks =
+                Stream.concat(report.tasks().stream(), keyTasks.stream()).toList();
+        out().println(summary().written(report)
+                + (inventoryNotes.isEmpty() ? "" : "\n" + summary().notes("In the inventory:", inventoryNotes))
+                + summary().next(tasks, skep().invocation() + " apply"));
+    }
+
+    private List<String> keyTasks(List<InventoryHost> hosts) {
+        Path home = LocalUser.current(skep().context().environment()).home();
+        List<String> commands = InventoryHost.keyscanCommands(hosts.stream()
+                .filter(host -> !host.isKnown(skep().directory(), home))
+                .toList());
+        return commands.isEmpty()
+                ? List.of()
+                : List.of("Fetch the SSH host keys, and compare them with those on the hosts:\n"
+                        + String.join("\n", commands));
+    }
+
+    private InitSummary summary() {
+        return new InitSummary(skep().context().width());
     }
 }

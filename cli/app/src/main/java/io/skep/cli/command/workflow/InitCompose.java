@@ -8,11 +8,10 @@ import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options and the output of {@code skep init -compose}. */
+/** The options of {@code skep init -compose}. */
 final class InitCompose {
     @Option(
             names = "--compose",
@@ -55,23 +54,12 @@ final class InitCompose {
         return count == null ? 3 : count;
     }
 
-    /** Writes the topology, and returns the summary to print. */
-    String write(ComposeStarter starter, String topologyFile, List<StarterHost> hosts) {
-        return summary(starter.write(topologyFile, files, sites, hosts));
+    StarterReport write(ComposeStarter starter, String topologyFile, List<StarterHost> hosts) {
+        return starter.write(topologyFile, files, sites, hosts);
     }
 
-    /** Adds the application to the directory's topology, and returns the summary. Returns empty if there is no topology. */
-    Optional<String> add(ComposeStarter starter, Optional<String> file, List<BlockType> types) {
-        return starter.add(file, files, sites, types).map(this::summary);
-    }
-
-    private String summary(StarterReport report) {
-        return section("Wrote " + report.file() + ":", report.contents())
-                + section("\n" + report.composeFile() + " is unchanged. In the swarm:", report.notes())
-                + section("\nLeft for you to do:", report.tasks());
-    }
-
-    private static String section(String heading, List<String> lines) {
-        return lines.isEmpty() ? "" : lines.stream().collect(Collectors.joining("\n  ", heading + "\n  ", "\n"));
+    /** Adds the application to the directory's topology. Returns empty if there is no topology. */
+    Optional<StarterReport> add(ComposeStarter starter, Optional<String> file, List<BlockType> types) {
+        return starter.add(file, files, sites, types);
     }
 }

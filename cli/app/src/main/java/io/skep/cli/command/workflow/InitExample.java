@@ -20,7 +20,8 @@ record InitExample(SkepCommand skep) {
         }
         Example example = Example.find(name).orElseThrow(() -> unknownExample(name));
         ExampleWriter.WrittenFiles result = new ExampleWriter(skep.directory()).write(example);
-        out.println("Wrote the example \"" + name + "\": " + example.summary() + ".\n");
+        out.println(
+                skep.context().width().wrapMessage("Wrote the example \"" + name + "\": " + example.summary() + ".\n"));
         result.created().forEach(file -> out.println("  created  " + file));
         result.appended().forEach(file -> out.println("  extended " + file));
         result.kept().forEach(file -> out.println("  kept     " + file + " (already exists)"));

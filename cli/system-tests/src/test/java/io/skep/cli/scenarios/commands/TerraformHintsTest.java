@@ -82,7 +82,7 @@ class TerraformHintsTest extends FakeFleetFixture {
     void a_terraform_backend_gets_a_hint() {
         cli.write("backend.hcl", "terraform {\nbackend \"s3\" {}\n}\n");
 
-        assertThat(cli.run("plan").err()).contains("Configure the backend in skep");
+        assertThat(cli.run("plan").err()).contains("Configure the backend in skep", "state {\n      s3 { ... }");
     }
 
     @Test

@@ -45,10 +45,8 @@ public final class ProviderDeclarations {
 
     /** What Terraform has and skep does not, with what to do instead. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
-            "backend",
-            "Configure the backend in skep { state { ... } }.",
             "cloud",
-            "Configure the backend in skep { state { ... } }.",
+            StateBlockReader.BACKEND_FORM,
             "encryption",
             "Configure encryption in skep { state { encryption { ... } } }.",
             REMOTE_STATE,
@@ -160,7 +158,7 @@ public final class ProviderDeclarations {
                                 "Write " + inner.type() + " = { ... } with an equals sign.",
                                 inner.header()));
             } else if (!isIgnored(nested.type(), nested.header())) {
-                refuse(nested.type(), nested.header());
+                refuse(nested);
             }
         }
     }
@@ -294,6 +292,14 @@ public final class ProviderDeclarations {
                 block.body().range());
         return new Block(
                 kind, block.typeRange(), List.of(new Label(name, block.header())), body, block.header(), block.range());
+    }
+
+    private void refuse(Block block) {
+        if (block.type().equals("backend")) {
+            diagnostics.add(StateBlockReader.terraformBackend(block));
+        } else {
+            refuse(block.type(), block.header());
+        }
     }
 
     private void refuse(String feature, SourceRange range) {

@@ -30,6 +30,9 @@ import java.util.TreeMap;
  * its expressions may reference only variables.
  */
 public final class StateBlockReader {
+    static final String BACKEND_FORM =
+            "Configure the backend in `skep { state { s3 { ... } } }`. To list the backends, run `skep explain skep.state`.";
+
     private static final String ENCRYPTION = "encryption";
     private static final Set<String> KEY_ATTRIBUTES = Set.of("passphrase", "passphrase_file", "program");
     private static final Set<String> ENCRYPTION_ATTRIBUTES =
@@ -71,6 +74,26 @@ public final class StateBlockReader {
                 encryption.isEmpty() ? Encryption.NONE : readEncryption(requireSingle(encryption)));
     }
 
+    /** Returns the error for Terraform's {@code backend "TYPE"}, with skep's form of it. */
+    static Diagnostic terraformBackend(Block block) {
+        String type =
+                block.labels().isEmpty() ? "s3" : block.labels().getFirst().text();
+        String hint = switch (type) {
+            case "local" -> "Remove it. Without a backend, the state is in the directory .skep.";
+            case "s3", "http" -> backendForm(type);
+            case "pg", "postgres" -> backendForm("postgres");
+            default -> "skep has no such backend. " + BACKEND_FORM;
+        };
+        return Diagnostic.error(
+                        "Unsupported Terraform feature", "skep does not support backend blocks.", block.header())
+                .withHint(hint);
+    }
+
+    private static String backendForm(String type) {
+        return "Configure the backend in skep's own block. To list its settings, run `skep explain skep.state." + type
+                + "`.\n" + "  skep {\n    state {\n      " + type + " { ... }\n    }\n  }";
+    }
+
     private Block requireSingle(List<Block> blocks) {
         blocks.stream()
                 .skip(1)
@@ -80,6 +103,9 @@ public final class StateBlockReader {
     }
 
     private StateSettings.BackendConfig readBackend(Block block) {
+        if (block.type().equals("backend")) {
+            evaluation.report(terraformBackend(block));
+        }
         TreeMap<String, String> attributes = new TreeMap<>();
         block.body()
                 .blocks()

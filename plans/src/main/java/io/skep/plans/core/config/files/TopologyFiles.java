@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.files;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.hcl.data.YamlSpaces;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.Inspection;
@@ -64,15 +65,22 @@ public final class TopologyFiles {
                             "No topology",
                             "The directory " + fileOrDirectory
                                     + " contains no *.hcl file, topology.yaml or topology.json.")
-                    .withHint(
-                            terraformFiles(files).isEmpty()
-                                    ? OtherToolsFormats.howToStart(files.stream()
-                                            .map(TopologyFiles::name)
-                                            .toList())
-                                    : "If you wrote the .tf files for skep, rename them to *.hcl. To take over the"
-                                            + " Terraform configuration in it, run `skep adopt -terraform=.`."));
+                    .withHint(howToStart(files)));
         }
         return sources;
+    }
+
+    private static String howToStart(List<Path> files) {
+        List<Diagnostic> miscased = MiscasedFiles.ofTopology(files);
+        if (!miscased.isEmpty()) {
+            return miscased.getFirst().detail() + " "
+                    + miscased.getFirst().hint().orElseThrow();
+        }
+        return terraformFiles(files).isEmpty()
+                ? OtherToolsFormats.howToStart(
+                        files.stream().map(TopologyFiles::name).toList())
+                : "If you wrote the .tf files for skep, rename them to *.hcl. To take over the"
+                        + " Terraform configuration in it, run `skep adopt -terraform=.`.";
     }
 
     /**
@@ -139,6 +147,11 @@ public final class TopologyFiles {
         // Anywhere else they are left to Terraform.
         boolean isTerraformModule = !prefix.isEmpty() && hcl.isEmpty() && singleFiles.isEmpty();
         List<Path> terraform = isTerraformModule || isTerraformRoot ? terraformFiles(files) : List.of();
+        // Without any file, the error for a missing topology names them.
+        if (!prefix.isEmpty() || !hcl.isEmpty() || !singleFiles.isEmpty()) {
+            MiscasedFiles.ofModule(files, prefix, isTerraformModule || isTerraformRoot)
+                    .forEach(diagnostics::add);
+        }
         return Stream.of(terraform, hcl, singleFiles)
                 .flatMap(List::stream)
                 .flatMap(file -> readAndKeep(file, prefix + name(file)).stream())
@@ -195,6 +208,11 @@ public final class TopologyFiles {
         try {
             SourceFile source = new SourceFile(displayName, UserFiles.readText(file));
             warnAboutLoneCarriageReturn(source);
+            if (name(file).matches(".*\\.ya?ml")) {
+                YamlSpaces.inValidFile(source)
+                        .map(TopologyWarnings.NO_BREAK_SPACE::insteadOf)
+                        .ifPresent(diagnostics::add);
+            }
             return Optional.of(source);
         } catch (NoSuchFileException e) {
             diagnostics.add(Diagnostic.error("No such file", "The file or directory " + file + " does not exist."));

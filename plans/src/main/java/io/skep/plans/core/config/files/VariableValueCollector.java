@@ -7,6 +7,7 @@ import io.skep.plans.hcl.data.BlockShapes;
 import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
@@ -115,7 +116,11 @@ public final class VariableValueCollector {
             List<AttributeSyntax> attributes = source.text().stripLeading().startsWith("{")
                     ? parseObject(source, syntaxDiagnostics)
                     : parseBody(source, syntaxDiagnostics);
-            syntaxDiagnostics.forEach(problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem));
+            PastedText.causeOf(source, syntaxDiagnostics)
+                    .ifPresentOrElse(
+                            diagnostics::add,
+                            () -> syntaxDiagnostics.forEach(
+                                    problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem)));
             // After a syntax error, part of a sensitive value may have been parsed as a name. Skip undeclared names so
             // that no error quotes them.
             attributes.stream()

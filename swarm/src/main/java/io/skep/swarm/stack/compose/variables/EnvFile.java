@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.compose.variables;
 
+import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.swarm.stack.compose.variables.Interpolation.InterpolationException;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -37,13 +38,17 @@ public final class EnvFile {
      *     differently
      * @param inheritedNames the variables whose last definition is a name without a value
      * @param literalLines the lines with text after a closing quote, whose values are taken literally
+     * @param fenceLines the lines with a Markdown code fence
+     * @param oddNameLines the lines whose name has a character that looks like a space
      */
     public record Parsed(
             SequencedMap<String, String> variables,
             Set<Integer> unsetLines,
             Set<Integer> interpretedLines,
             Set<String> inheritedNames,
-            Set<Integer> literalLines) {}
+            Set<Integer> literalLines,
+            Set<Integer> fenceLines,
+            Set<Integer> oddNameLines) {}
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -54,6 +59,8 @@ public final class EnvFile {
     private final Set<Integer> interpretedLines = new TreeSet<>();
     private final Set<String> inheritedNames = new TreeSet<>();
     private final Set<Integer> literalLines = new TreeSet<>();
+    private final Set<Integer> fenceLines = new TreeSet<>();
+    private final Set<Integer> oddNameLines = new TreeSet<>();
     private final Function<String, Optional<String>> earlierVariables;
 
     private final UnknownMarks unknowns;
@@ -114,6 +121,9 @@ public final class EnvFile {
                         + " has a byte order mark or a NUL character, as if text in another encoding had been appended."
                         + " Save the file as UTF-8.");
             }
+            if (PastedText.isFence(line)) {
+                fenceLines.add(lineNumber);
+            }
             if (line.isEmpty() || line.startsWith("#")) {
                 position = end + 1;
             } else if (raw) {
@@ -130,14 +140,28 @@ public final class EnvFile {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
             }
         }
-        return new Parsed(variables, unsetLines, interpretedLines, inheritedNames, literalLines);
+        return new Parsed(
+                variables, unsetLines, interpretedLines, inheritedNames, literalLines, fenceLines, oddNameLines);
+    }
+
+    private InterpolationException malformed(String line) {
+        Matcher space = PastedText.ODD_SPACE.matcher(line);
+        String problem;
+        if (PastedText.isFence(line)) {
+            problem = "is a Markdown code fence. Remove it.";
+        } else if (space.find()) {
+            problem = "does not have the form NAME=value. Replace " + PastedText.describe(line.charAt(space.start()))
+                    + " in it with a regular space.";
+        } else {
+            problem = "does not have the form NAME=value. Correct it, or comment it out with #.";
+        }
+        return new InterpolationException("Line " + lineNumber + " " + problem);
     }
 
     private void parseRawLine(String line) throws InterpolationException {
         int equals = line.indexOf('=');
         if (equals == 0) {
-            throw new InterpolationException(
-                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+            throw malformed(line);
         }
         if (equals < 0) {
             inherit(line.strip());
@@ -162,6 +186,9 @@ public final class EnvFile {
     }
 
     private void set(String name, String value) {
+        if (PastedText.ODD_SPACE.matcher(name).find()) {
+            oddNameLines.add(lineNumber);
+        }
         variables.put(name, value);
         inheritedNames.remove(name);
     }
@@ -169,16 +196,14 @@ public final class EnvFile {
     private void parseLine(String line, int end) throws InterpolationException {
         Matcher prefix = ASSIGNMENT_PREFIX.matcher(text).region(position, end);
         if (!prefix.lookingAt()) {
-            throw new InterpolationException(
-                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+            throw malformed(line);
         }
         String name = prefix.group(1);
         String prefixText = prefix.group();
         position = prefix.end();
         if (prefixText.indexOf('=') < 0 && prefixText.indexOf(':') < 0) {
             if (position < end) {
-                throw new InterpolationException("Line " + lineNumber
-                        + " does not have the form NAME=value. Correct it, or comment it out with #.");
+                throw malformed(line);
             }
             inherit(name);
             position = end + 1;

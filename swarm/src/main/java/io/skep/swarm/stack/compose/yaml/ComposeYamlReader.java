@@ -2,9 +2,14 @@ package io.skep.swarm.stack.compose.yaml;
 
 import io.skep.plans.hcl.data.CodePoints;
 import io.skep.plans.hcl.data.YamlComposer;
+import io.skep.plans.hcl.data.YamlErrors;
+import io.skep.plans.hcl.data.YamlSpaces;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.warning.TopologyWarnings;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Items;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
@@ -55,6 +60,26 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
      * mapping.
      */
     public static Optional<Mapping> read(SourceFile source, Diagnostics diagnostics) {
+        Diagnostics found = new Diagnostics();
+        Optional<Mapping> root = parse(source, found);
+        Optional<Diagnostic> oddSpace = YamlSpaces.inValidFile(source);
+        if (oddSpace.isPresent()
+                && root.filter(ComposeYamlReader::isIndentedWithOddSpaces).isPresent()) {
+            diagnostics.add(oddSpace.get());
+            return Optional.empty();
+        }
+        oddSpace.map(TopologyWarnings.NO_BREAK_SPACE::insteadOf).ifPresent(diagnostics::add);
+        diagnostics.addAll(found);
+        return root;
+    }
+
+    /** Each such line would be an unknown key at the top level, and an error of its own. */
+    private static boolean isIndentedWithOddSpaces(Mapping root) {
+        return root.entries().keySet().stream()
+                .anyMatch(key -> PastedText.ODD_SPACE.matcher(key).lookingAt());
+    }
+
+    private static Optional<Mapping> parse(SourceFile source, Diagnostics diagnostics) {
         try {
             YamlNode root = new ComposeYamlReader(source, diagnostics).readRoot();
             if (root instanceof Mapping mapping) {
@@ -65,10 +90,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
                     "A Compose file must be a mapping with the key \"services\".",
                     root.range());
         } catch (MarkedYamlEngineException e) {
-            SourceRange location = e.getProblemMark()
-                    .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
-                    .orElseGet(() -> source.range(0, 0));
-            diagnostics.error("Invalid YAML", "Failed to parse the file: " + e.getProblem() + ".", location);
+            diagnostics.add(YamlErrors.of(e, source));
         } catch (YamlEngineException e) {
             diagnostics.error("Invalid YAML", "Failed to parse the file: " + e.getMessage(), source.range(0, 0));
         } catch (YamlRejectedException reported) {
