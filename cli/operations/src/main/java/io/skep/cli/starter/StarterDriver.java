@@ -57,7 +57,7 @@ record StarterDriver(String name, Optional<CloudProfile> cloud) {
     /** Returns what the user must check or set before the first apply. */
     Optional<String> setupTask() {
         return cloud.map(profile -> "Check " + profile.starter().toCheck()
-                + ", and say who may use SSH: export SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
+                + ", and say who may use SSH:\nexport SKEP_VAR_ssh_from='[\"YOUR_ADDRESS/32\"]'");
     }
 
     /** Returns what to do if this many hosts exceed the quota of a new account. */

@@ -57,7 +57,7 @@ class InitScreenTest extends CommandFixture {
         write("compose.yaml", "services: { web: { image: web, privileged: true } }\n");
         String screen = init("-driver=hetzner");
 
-        assertThat(screen).contains("The plan will warn:");
+        assertThat(screen).contains("The plan will warn:", "export SKEP_VAR_ssh_from=");
         assertFits(screen);
     }
 
