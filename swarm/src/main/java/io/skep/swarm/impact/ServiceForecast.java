@@ -13,7 +13,6 @@ import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.mount.ImageVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.TaskFiles;
-import io.skep.swarm.service.mount.VolumeSpec;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
@@ -23,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +43,7 @@ final class ServiceForecast {
     private final ServiceSpec after;
     private final Placement placementBefore;
     private final Placement placementAfter;
+    private final UsedObjects usedObjects;
 
     /** The nodes that may hold the service's data. */
     private final List<PlannedNode> holders;
@@ -60,6 +59,7 @@ final class ServiceForecast {
         this.taskNodes = taskNodes.map(Set::copyOf);
         this.before = ServiceSpec.of(update.before().orElse(Entries.NONE));
         this.after = ServiceSpec.of(update.after().orElse(Entries.NONE));
+        this.usedObjects = new UsedObjects(swarm.context(), update, before, managed);
         this.placementBefore = swarm.placementOf(before);
         this.placementAfter = update.deploys() ? swarm.placementOf(after) : placementBefore;
         // A task stays on its node if only the platforms or the limit per node change, so those rule out no node.
@@ -107,7 +107,8 @@ final class ServiceForecast {
                 .filter(_ -> !volumes.isEmpty())
                 .map(node -> node.address().host());
         List<String> attributes = new ArrayList<>(update.attributes());
-        if (!replacedNetworks().isEmpty() && attributes.stream().noneMatch(name -> name.startsWith("network"))) {
+        if (!usedObjects.replacedNetworks().isEmpty()
+                && attributes.stream().noneMatch(name -> name.startsWith("network"))) {
             attributes.add("networks");
         }
         // Data on a file server is at risk too if the plan destroys that server.
@@ -136,7 +137,7 @@ final class ServiceForecast {
     }
 
     private Serving serving(List<TaskStop> effects) {
-boolean isUnplaceable = isUnplaceable(effects);
+        boolean isUnplaceable = isUnplaceable(effects);
         FateForecast forecast = new FateForecast(
                 swarm,
                 before,
@@ -144,14 +145,16 @@ boolean isUnplaceable = isUnplaceable(effects);
                 hosts,
                 taskNodes.map(_ -> hosts.stream().filter(this::hasTask).toList()),
                 receivers(placementAfter),
-                evicting(), isUnplaceable, isUnplaceable && swarm.capacities(placementAfter).isEmpty());
+                evicting(),
+                isUnplaceable,
+                isUnplaceable && swarm.capacities(placementAfter).isEmpty());
         return forecast.serving(effects);
     }
 
     private int rollouts() {
         boolean isUpdated = swarm.context().effects().on(update.address(), Effect.StopsTasks.class).stream()
                 .anyMatch(stop -> stop.cause() == TaskStop.RESTART);
-        return Math.max(1, (isUpdated ? 1 : 0) + replacedNetworks().size());
+        return Math.max(1, (isUpdated ? 1 : 0) + usedObjects.replacedNetworks().size());
     }
 
     /** Returns the files in anonymous volumes that would be erased, because the plan may end their tasks. */
@@ -185,10 +188,10 @@ boolean isUnplaceable = isUnplaceable(effects);
         if (update.before().isEmpty() || effects.contains(TaskStop.REMOVE) || effects.contains(TaskStop.REPLACE)) {
             return effects;
         }
-        if (!replacedNetworks().isEmpty()) {
+        if (!usedObjects.replacedNetworks().isEmpty()) {
             effects.add(TaskStop.RESTART);
         }
-        if (isPausedForVolume()) {
+        if (usedObjects.isPausedForVolume()) {
             effects.add(TaskStop.PAUSE);
         }
         if (!evicting().isEmpty()) {
@@ -197,7 +200,7 @@ boolean isUnplaceable = isUnplaceable(effects);
         if (!interrupted().isEmpty()) {
             effects.add(TaskStop.RESCHEDULE);
         }
-        if (!hosts.isEmpty() && losesClusterVolume()) {
+        if (!hosts.isEmpty() && usedObjects.losesClusterVolume()) {
             effects.add(TaskStop.DETACH);
         }
         return effects;
@@ -283,31 +286,6 @@ boolean isUnplaceable = isUnplaceable(effects);
     }
 
     /**
-     * Returns the service's networks that the plan replaces. That updates every managed
-     * service on the network, even a service that {@code -target} or {@code -exclude} leaves out.
-     */
-    private List<Address> replacedNetworks() {
-        PlanContext context = swarm.context();
-        if (!managed
-                || update.before().isEmpty()
-                || update.after().isEmpty()
-                || update.change() instanceof Change.Replace) {
-            return List.of();
-        }
-        return context.addresses(Kinds.NETWORK).stream()
-                .map(Address::withoutDeposedSuffix)
-                .distinct()
-                .filter(network -> interruptsUsersOf(network) && isOrWillBeOn(network))
-                .toList();
-    }
-
-    private boolean isOrWillBeOn(Address network) {
-        ServiceSpec desired =
-                ServiceSpec.of(swarm.context().spec(update.address()).orElse(Entries.NONE));
-        return before.networks().contains(network) || desired.networks().contains(network);
-    }
-
-    /**
      * Returns whether the plan ties the service to a declared volume on the very node where its tasks already run. Its
      * data is then safe.
      */
@@ -323,38 +301,6 @@ boolean isUnplaceable = isUnplaceable(effects);
                 .filter(volume -> volume.name().equals(name) && volume.status() == LocalVolumeSpec.Status.ACTIVE)
                 .anyMatch(volume ->
                         nodesWithTasks.equals(List.of(volume.hostAddress().node())));
-    }
-
-    private boolean isPausedForVolume() {
-        PlanContext context = swarm.context();
-        List<String> mounted = LocalVolumeSpec.mountedBy(before);
-        return !mounted.isEmpty()
-                && context.addresses(Kinds.VOLUME).stream()
-                        .filter(this::interruptsUsersOf)
-                        .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
-                        .anyMatch(volume -> mounted.contains(volume.name())
-                                && volume.status() != LocalVolumeSpec.Status.UNDECLARED);
-    }
-
-    private boolean losesClusterVolume() {
-        PlanContext context = swarm.context();
-        Set<String> sources = before.mounts().stream()
-                .filter(ServiceSpec.Mount::isClusterVolume)
-                .flatMap(mount -> mount.source().known().stream())
-                .collect(Collectors.toSet());
-        return !sources.isEmpty()
-                && context.addresses(Kinds.VOLUME).stream()
-                        .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
-                                || context.valuesBefore(volume)
-                                        .flatMap(values ->
-                                                VolumeSpec.of(values).group().known())
-                                        .filter(group -> sources.contains("group:" + group))
-                                        .isPresent())
-                        .anyMatch(volume -> interruptsUsersOf(volume.withoutDeposedSuffix()));
-    }
-
-    private boolean interruptsUsersOf(Address volumeOrNetwork) {
-        return swarm.context().effects().has(volumeOrNetwork, Effect.InterruptsUsers.class);
     }
 
     /** Returns the local data that the service no longer mounts after the apply. */

@@ -1,7 +1,5 @@
 package io.skep.swarm.service.release;
 
-import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.swarm.service.rules.InitializedDatabases;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.model.Step;
@@ -9,6 +7,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
@@ -19,9 +18,11 @@ import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.mount.Database;
 import io.skep.swarm.service.release.ReleaseState.Member;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,8 @@ public record RollbackOperation(
             List.of("mode", "wait", "update", "health", "restart", "schedule", "endpoint_mode");
 
     /** The steps end with the apply. A rollback after it would bring back the release that it has replaced. */
-private static final List<NextStep> APPLY_EARLIER = List.of(NextStep.manual("Restore the earlier release in the topology."), NextStep.skep("apply"));
+    private static final List<NextStep> APPLY_EARLIER =
+            List.of(NextStep.manual("Restore the earlier release in the topology."), NextStep.skep("apply"));
 
     /** Why a service is not rolled back. */
     public enum Staying {
@@ -196,9 +198,29 @@ private static final List<NextStep> APPLY_EARLIER = List.of(NextStep.manual("Res
 
     private List<Diagnostic> warnings() {
         List<Diagnostic> warnings = new ArrayList<>();
-        services.forEach((member, rollback) -> warnings.addAll(InitializedDatabases.checkRollback(
-                member.address(), ServiceSpec.of(member.spec()), rollback.variablesWithTheirSecrets())));
+        services.forEach((member, rollback) -> Database.ALL.forEach(
+                database -> earlierPassword(member, rollback, database).ifPresent(warnings::add)));
         return warnings;
+    }
+
+    /** A database keeps its present passwords, so clients that go back to the earlier ones are locked out. */
+    private static Optional<Diagnostic> earlierPassword(Member member, ServiceRollback rollback, Database database) {
+        Set<String> goingBack = rollback.variablesWithTheirSecrets();
+        List<String> changed =
+                database.variablesWithFileForms().filter(goingBack::contains).toList();
+        if (changed.isEmpty()
+                || database.dataSourcesOf(ServiceSpec.of(member.spec())).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ServiceWarnings.FIRST_START_VARIABLE
+                .about(
+                        member.address(),
+                        "The rollback gives " + member.name() + " its earlier " + String.join(", ", changed)
+                                + ", but " + database.name()
+                                + " keeps what it has now. If you have changed that in the database,"
+                                + " the services that go back with it will be locked out.")
+                .withHint("Change it back in the database first. For a password, use " + database.remedy()
+                        + ". To keep the new value, restore the earlier image in the topology, and apply instead."));
     }
 
     /** Returns the steps after which the next apply releases the topology's version again. */

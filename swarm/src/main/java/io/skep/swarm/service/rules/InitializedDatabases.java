@@ -1,6 +1,5 @@
 package io.skep.swarm.service.rules;
 
-import java.util.ArrayList;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -10,13 +9,12 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.service.mount.Database;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,26 +41,6 @@ public final class InitializedDatabases implements PlanCheck {
                 .toList();
     }
 
-    /** Warns if a rollback gives a database's first-start variables their earlier values, which the database may no longer accept. */
-    public static List<Diagnostic> checkRollback(Address address, ServiceSpec service, Set<String> variables) {
-        List<Diagnostic> warnings = new ArrayList<>();
-        for (Database database : Database.ALL) {
-            List<String> changed = database.variables().stream()
-                    .flatMap(name -> Stream.of(name, name + "_FILE"))
-                    .filter(variables::contains)
-                    .toList();
-            if (!changed.isEmpty() && !ChangedService.dataSources(service, database).isEmpty()) {
-                warnings.add(ServiceWarnings.FIRST_START_VARIABLE
-                        .about(address, "The rollback gives " + ObjectNames.dockerName(address) + " its earlier " + String.join(", ", changed)
-                                + ", but " + database.name() + " keeps what it has now. If you have changed that in the database,"
-                                + " the services that go back with it will be locked out, and DOWN.")
-                        .withHint("Change it back in the database first, for a password with " + database.remedy()
-                                + ". To keep the new value, do not roll back: restore the earlier image in the topology, and apply."));
-            }
-        }
-        return warnings;
-    }
-
     private record ChangedService(
             PlanContext context, Address address, ServiceSpec before, ServiceSpec after, List<Difference> differences) {
         static Optional<ChangedService> of(PlanContext context, Address address) {
@@ -85,8 +63,7 @@ public final class InitializedDatabases implements PlanCheck {
         }
 
         private Optional<Diagnostic> ignoredVariables(Database database) {
-            List<String> changed = database.variables().stream()
-                    .flatMap(name -> Stream.of(name, name + "_FILE"))
+            List<String> changed = database.variablesWithFileForms()
                     .filter(name -> changesVariable(name) || (name.endsWith("_FILE") && changesSecretOf(name)))
                     .toList();
             if (changed.isEmpty() || !keepsData(database)) {
@@ -165,29 +142,7 @@ public final class InitializedDatabases implements PlanCheck {
 
         /** Returns whether the database's files are in the same volume or host path before and after the change. */
         private boolean keepsData(Database database) {
-            return !Collections.disjoint(dataSources(before, database), dataSources(after, database));
-        }
-
-        /** Returns the named volumes and the paths on the host in which a service keeps a database's files. */
-        private static Set<String> dataSources(ServiceSpec spec, Database database) {
-            Set<String> sources = new HashSet<>();
-            for (ServiceSpec.Mount mount : spec.mounts()) {
-                Optional<String> target = mount.target().known();
-                if (!mount.readOnly().is(true) && target.isPresent() && holdsData(target.get(), spec, database)) {
-                    mount.source().known().ifPresent(sources::add);
-                }
-            }
-            return sources;
-        }
-
-        /** PostgreSQL's files may also be wherever {@code PGDATA} says. */
-        private static boolean holdsData(String target, ServiceSpec spec, Database database) {
-            Optional<String> pgData = database.equals(Database.POSTGRES) ? variable(spec, "PGDATA") : Optional.empty();
-            return isWithin(target, database.directory()) || (pgData.isPresent() && isWithin(pgData.get(), target));
-        }
-
-        private static boolean isWithin(String path, String directory) {
-            return (path + "/").startsWith(directory.replaceFirst("/*$", "/"));
+            return !Collections.disjoint(database.dataSourcesOf(before), database.dataSourcesOf(after));
         }
 
         private static Optional<String> variable(ServiceSpec spec, String name) {

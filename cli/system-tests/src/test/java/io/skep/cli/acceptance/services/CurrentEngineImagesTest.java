@@ -147,7 +147,7 @@ class CurrentEngineImagesTest {
     void an_archive_that_changed_under_the_same_tag_is_loaded() throws Exception {
         makeBase("second");
 
-        assertThat(apply()).doesNotContain("may restart", "Engines restarted", "Nodes drained");
+        assertThat(apply()).doesNotContain("keep serving", "be down", "BE DOWN", "Engines restarted", "Nodes drained");
 
         assertThat(onBoss("docker image inspect --format '{{.Config.Cmd}}' " + BASE))
                 .containsExactly("[echo second]");

@@ -116,7 +116,7 @@ class NetworkChangesTest {
         Result plan = example.skep().run("plan");
         assertThat(plan.text())
                 .contains("network.front must be replaced")
-                .contains("service.db will be updated in place", "service.web will be updated in place");
+                .contains("2 services will be updated in place: service.db, service.web");
 
         example.skep().succeed("apply", "-auto-approve");
 

@@ -100,7 +100,7 @@ class CommandPlansTest extends FleetFixture {
         apply(TOPOLOGY);
 
         assertThat(output(1, "restart", "u", "-input=false"))
-                .containsSubsequence("Impact", "1. u", "service.web")
+                .containsSubsequence("in this order: u", "Will keep serving: web")
                 .doesNotContain("Plan:", "powered off");
         assertThat(succeed("stop", "u", "-auto-approve", "-json"))
                 .containsSubsequence(
@@ -149,7 +149,7 @@ class CommandPlansTest extends FleetFixture {
         apply(TOPOLOGY.replace("swarm {}", "swarm {\nupgrade { batch = 3 }\n}")
                 .replace("replicas = 4", "constraints = [\"node.role==worker\"]"));
 
-        assertThat(succeed("restart", "u", "v", "w", "-auto-approve")).containsSubsequence("1. u ", "2. v ", "3. w ");
+        assertThat(succeed("restart", "u", "v", "w", "-auto-approve")).contains("u, v, w (reboot; 1 at a time)");
     }
 
     @Test

@@ -206,7 +206,10 @@ class ReadBackTest extends FleetFixture {
 
         assertThat(afterPlan(succeed("apply", "-auto-approve")))
                 .containsSubsequence(
-                        WITHIN, "service web: 2 tasks restarted on a", "Could not be checked afterward:", "engine on c");
+                        WITHIN,
+                        "service web: 2 tasks restarted on a",
+                        "Could not be checked afterward:",
+                        "engine on c");
     }
 
     @Test
@@ -218,7 +221,7 @@ class ReadBackTest extends FleetFixture {
 
         assertThat(succeed("plan"))
                 .containsSubsequence(
-                        "host.b: ledger  (stopped with the engine", "cannot be undone:", "host.b: container scratch")
+                        "host.b: ledger (stopped with the engine", "cannot be undone:", "host.b: container scratch")
                 .doesNotContain("bystander");
         assertThat(succeed("plan", "-json"))
                 .contains("{\"name\":\"scratch\",\"effect\":\"auto_remove\"}", "\"kind\":\"containers\"");

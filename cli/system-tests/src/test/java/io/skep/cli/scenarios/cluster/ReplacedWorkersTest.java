@@ -29,6 +29,6 @@ class ReplacedWorkersTest extends CommandFixture {
         writeTopology(TOPOLOGY.formatted("debian-13", "manager"));
 
         assertThat(skep.run("apply", "-auto-approve").out())
-                .containsSubsequence("1. bravo", "2. charlie", "Apply complete!");
+                .containsSubsequence("bravo, charlie (replacement; 1 at a time)", "Apply complete!");
     }
 }

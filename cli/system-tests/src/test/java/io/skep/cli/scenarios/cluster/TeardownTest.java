@@ -47,8 +47,7 @@ class TeardownTest {
                         "Dissolve",
                         "from the state ...",
                         "was removed from the swarm")
-                .containsSubsequence(
-                        "Remove service db", "End the swarm", "Destroy host", "3 machines were deleted: m, w-0, w-1");
+                .containsSubsequence("Remove service db", "End the swarm", "Destroy host", "Destroy complete!");
         assertThat(fleet.world.names()).isEmpty();
     }
 

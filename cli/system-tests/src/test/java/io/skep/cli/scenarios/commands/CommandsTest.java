@@ -72,19 +72,11 @@ class CommandsTest extends FakeFleetFixture {
         assertThat(result.out()).isEqualTo("""
                         skep will perform the following actions:
 
-                        Created
-
                           # thing.a will be created
                               + color = "red"
-
                           # thing.b will be created
                               + color = "blue"
                               + from  = (known after apply)
-
-                        Not shown: defaults. To see everything, add -full.
-
-                        Changes to outputs:
-                          + first = (known after apply)
 
                         Plan: 2 to add, 0 to change, 0 to destroy.
 
@@ -118,7 +110,6 @@ class CommandsTest extends FakeFleetFixture {
                         Apply complete! Resources: 2 added, 0 changed, 0 destroyed. Took 0.0s.
 
                         Outputs:
-
                         first = "id1"
                         """);
     }
@@ -169,8 +160,7 @@ class CommandsTest extends FakeFleetFixture {
         assertThat(result.out())
                 .contains("thing.b: Make thing.b: failed after 0.0s\n  fleet: make thing.b was refused\n")
                 .endsWith("""
-                        Failed after 0.0s. Steps: 2 completed, 1 failed, 1 not started.
-                        The steps that completed are in the state.
+                        Failed after 0.0s. The steps that completed are in the state.
                         """);
         assertThat(result.err()).isEqualTo("Next step:\n  skep -chdir=HERE apply\n");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
@@ -321,7 +311,6 @@ class CommandsTest extends FakeFleetFixture {
                         }
 
                         Outputs:
-
                         first = "id1"
                         """);
         assertThat(cli.run("show", "-json").out())

@@ -52,7 +52,7 @@ public class SignalsTest {
                 .contains("Stopping. Waiting for 1 running step to finish.")
                 .contains("nap.a: Take nap.a: done")
                 .doesNotContain("nap.b: Take")
-                .contains("Steps: 1 completed, 0 failed, 1 not started.");
+                .contains("Stopped after");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
 
         start("apply", "-auto-approve");

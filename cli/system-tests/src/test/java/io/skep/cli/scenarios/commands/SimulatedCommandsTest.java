@@ -84,7 +84,7 @@ class SimulatedCommandsTest extends CommandFixture {
         RunResult plan = skep.run("plan");
         RunResult applied = skep.run("apply", "-auto-approve");
 
-        assertThat(plan.out()).contains("3 nodes will be updated in place:\n  #   node.manager[\"alpha\", ");
+        assertThat(plan.out()).contains("5 engines will be updated in place: engine.manager[\"alpha\", ");
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).contains("Unlock bravo").doesNotContain("SWMKEY");
         assertThat(skep.run("plan").out()).contains("No changes.");
@@ -175,7 +175,7 @@ class SimulatedCommandsTest extends CommandFixture {
         RunResult upgraded = skep.run("apply", "-auto-approve");
 
         assertThat(upgraded.err()).isEmpty();
-        assertThat(upgraded.out()).contains("Apply complete", "11 changed");
+        assertThat(upgraded.out()).contains("Apply complete", "6 changed");
         assertThat(skep.run("plan").out()).contains("No changes.");
     }
 

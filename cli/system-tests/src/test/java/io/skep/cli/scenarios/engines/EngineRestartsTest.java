@@ -79,7 +79,7 @@ class EngineRestartsTest {
             String plan = skep.run("plan").out();
             assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
-            assertThat(plan).contains("engine \"bravo\"");
+            assertThat(plan).contains("engine.bravo will be updated");
             assertThat(
                             plan.contains(
                                     "node.bravo will be updated in place\n  # (because its engine restarts; the node goes out of service and is checked afterward)"))

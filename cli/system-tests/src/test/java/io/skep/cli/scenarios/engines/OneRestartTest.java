@@ -150,7 +150,7 @@ class OneRestartTest extends FleetFixture {
 
         String plan = unwrap(succeed("plan", "-out=next.plan"));
 
-        assertThat(plan).contains("1. w (" + purpose + ")");
+        assertThat(plan).contains("in this order: w (" + purpose + ")");
         assertThat(plan.contains(REBOOTS)).isEqualTo(purpose.equals("reboot"));
         assertThat(plan.contains(MAY_REBOOT)).isEqualTo(purpose.equals("may reboot"));
         String json = succeed("show", "-json", "next.plan").replaceAll("\\s", "");

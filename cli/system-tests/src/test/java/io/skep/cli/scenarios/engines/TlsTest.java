@@ -64,7 +64,7 @@ class TlsTest extends FleetFixture {
         RunResult planned = skep.run("plan");
         assertThat(planned.out())
                 .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
-                .contains("9 to change")
+                .contains("6 to change")
                 .containsSubsequence("Nodes drained, in this order", "(engine restart)");
         RunResult rotated = expect(0, "apply", "-auto-approve");
         assertThat(rotated.out())

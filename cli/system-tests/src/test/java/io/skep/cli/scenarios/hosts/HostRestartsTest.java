@@ -116,7 +116,7 @@ class HostRestartsTest extends FleetFixture {
         assertThat(plan.out())
                 .contains(
                         "node.worker[\"delta\"] will be updated in place\n  # (because its host reboots; the node goes out of service and is checked afterward)",
-                        "1. delta  (reboot)",
+                        "1. delta (reboot)",
                         "Hosts that reboot");
         assertThat(resized.err()).isEmpty();
         assertThat(reboots)

@@ -151,9 +151,8 @@ class BuiltImagesTest {
         String output = fleet.runSuccessfully("apply", "-auto-approve", "-replace=host.w[0]", "-replace=host.w[1]");
 
         assertThat(output)
-                .containsOnlyOnce("service.web")
-                .containsPattern("service.web +\\(tasks on nodes that go out of service\\)")
-                .doesNotContain("Build image");
+                .contains("Will keep serving: web (from its other nodes)")
+                .doesNotContain("service.web", "Build image");
         assertThat(images(fleet, "w-1")).containsExactly(deployed(fleet));
         assertConverged(fleet);
     }

@@ -185,7 +185,7 @@ class PreloadedRolloutsTest extends PreloadFixture {
                         service -> service.withObject("/Spec/TaskTemplate").put("ForceUpdate", counter));
         fleet.edit(before, "force_update = " + counter);
 
-        assertThat(apply(fleet)).contains("rolling update: force_update");
+        assertThat(apply(fleet)).contains("force_update = ", "web (briefly: rolling update;");
         assertThat(forceUpdate(fleet)).isEqualTo(counter + 1);
 
         fleet.edit("force_update =", "replicas = 2  force_update =");

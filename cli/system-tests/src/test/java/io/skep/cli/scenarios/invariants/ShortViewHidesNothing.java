@@ -9,8 +9,10 @@ import io.skep.cli.view.plan.summary.PlanDetail;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,11 +22,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The short view of a plan names each resource that is updated, replaced, destroyed or forgotten, with every line that
- * the full view has about it. Of a destroyed one, it has the reasons, the name, the image, the host and the mounts' sources.
+ * The short view of a plan names each resource of the user's that is updated, replaced, destroyed or forgotten, with every changed
+ * value that the full view has. Of a destroyed one, it has the reasons, the name, the image, the host and the mounts' sources. A
+ * teardown only names what it destroys.
  */
 public final class ShortViewHidesNothing implements Invariant {
-    private static final Pattern ENTRY = Pattern.compile("\n\n(?=  # )");
+    private static final Pattern ENTRY = Pattern.compile("\n(?=  # [^ (])");
+    private static final Pattern OWN_TO_SKEP = Pattern.compile(
+            "(firewall_member|node_images|kept_images|job_timers)\\..*|package\\.skep_.*|network\\..*_default");
+    private static final Pattern NO_CHANGE =
+            Pattern.compile(" *(}|# \\(\\d+ unchanged attributes? hidden\\)|~ rolled_back .*)");
     private static final Pattern PLACEHOLDER = Pattern.compile("<key>|<its \\w+>");
     private static final Pattern IDENTITY = Pattern.compile(" {6}- (name|image|host) += .* -> null");
     private static final Pattern MOUNTS = Pattern.compile("(?s)\n {6}- mount += .*?\n {8}]");
@@ -47,6 +54,10 @@ public final class ShortViewHidesNothing implements Invariant {
         for (Change change : mustBeShown(plan)) {
             Optional<String> full = entryOf(change, fullEntries);
             Optional<String> shown = entryOf(change, shortEntries);
+            if (shown.isEmpty()
+                    && (followsFromHost(change, full.orElse(""), plan) || isInTeardown(change, shortEntries))) {
+                continue;
+            }
             if (full.isEmpty() || shown.isEmpty()) {
                 return Optional.of("the plan does not name " + change.address());
             }
@@ -62,17 +73,53 @@ public final class ShortViewHidesNothing implements Invariant {
         return Optional.empty();
     }
 
+    /** The engine, node and firewall of a deleted machine go with it, and a node without a change of its own follows its engine. */
+    private static boolean followsFromHost(Change change, String fullEntry, Plan plan) {
+        Address address = change.address();
+        if (!List.of(Kinds.ENGINE, Kinds.NODE, Kinds.FIREWALL).contains(address.kind())) {
+            return false;
+        }
+        boolean hasOwnValues = details(fullEntry).anyMatch(line -> !line.startsWith("  # ("));
+        boolean losesMachine = plan.effects().has(address.host(), Effect.DeletesMachine.class);
+        return switch (change) {
+            case Change.Delete _ -> losesMachine;
+            case Change.Replace _ -> losesMachine && !hasOwnValues;
+            case Change.Update _ -> address.is(Kinds.NODE) && !hasOwnValues;
+            case Change.Forget _, Change.NoOp _, Change.Create _ -> false;
+        };
+    }
+
+    private static boolean isInTeardown(Change change, List<String> entries) {
+        Address address = change.address();
+        String name = change instanceof Change.Delete delete
+                        && delete.before().get("name") instanceof Value.Text(String given)
+                ? given
+                : address.withoutDeposedSuffix().dashedName();
+        return change instanceof Change.Delete
+                && entries.stream()
+                        .filter(entry -> entry.startsWith("  # These will be destroyed:"))
+                        .flatMap(String::lines)
+                        .anyMatch(line -> lists(line + ",", address)
+                                || (line.startsWith("  - " + address.kind()) && (line + ",").contains(" " + name + ","))
+                                || line.equals(address.is(Kinds.SWARM) ? "  - the swarm" : "  - " + address.module()));
+    }
+
     private static Optional<String> missingLine(Stream<String> lines, String shown) {
-        return lines.filter(line -> shown.lines().noneMatch(candidate -> standsFor(candidate, line)))
+        return lines.filter(
+                        line -> shown.lines().noneMatch(candidate -> standsFor(unaligned(candidate), unaligned(line))))
                 .findFirst();
+    }
+
+    private static String unaligned(String line) {
+        return line.replaceFirst(" +=", " =");
     }
 
     private static Optional<String> missingOfDeletion(String full, String shown) {
         Stream<String> identity = details(full)
                 .filter(line ->
                         line.startsWith("  # (") || IDENTITY.matcher(line).matches())
-                .map(line -> line.replaceFirst(" -> null$", "").replaceFirst(" +=", " ="));
-        return missingLine(identity, shown.replaceAll("(?m)^( +- \\w+) +=", "$1 ="))
+                .map(line -> line.replaceFirst(" -> null$", ""));
+        return missingLine(identity, shown)
                 .or(() -> MOUNTS.matcher(full)
                         .results()
                         .flatMap(mounts -> SOURCE.matcher(mounts.group()).results())
@@ -86,6 +133,8 @@ public final class ShortViewHidesNothing implements Invariant {
         return plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp || change instanceof Change.Create))
                 .filter(change -> !change.address().is(Kinds.PROVIDER))
+                .filter(change ->
+                        !OWN_TO_SKEP.matcher(change.address().toString()).matches())
                 .toList();
     }
 
@@ -107,20 +156,20 @@ public final class ShortViewHidesNothing implements Invariant {
             case Change.NoOp _, Change.Create _ -> throw new IllegalArgumentException("may be folded: " + change);
         };
         return entries.stream()
-                .filter(entry -> entry.startsWith("  # " + change.address() + " ") || lists(entry, change.address()))
+                .filter(entry -> entry.startsWith("  # " + change.address() + " ")
+                        || lists(addressesOfGroup(entry), change.address()))
                 .filter(entry -> entry.lines().findFirst().orElseThrow().contains(action))
                 .findFirst();
     }
 
-    /** Returns whether an entry for several resources has the address in a list such as {@code host.a, host.b[0..4]}. */
-    private static boolean lists(String entry, Address address) {
-        if (!entry.contains("\n  #   ")) {
-            return false;
-        }
-        String list = entry.lines()
-                .filter(line -> line.startsWith("  #   "))
-                .map(line -> line.substring("  #  ".length()))
-                .collect(Collectors.joining("", "", ","));
+    /** Returns the list that follows the heading of an entry for several resources, or an empty string. */
+    private static String addressesOfGroup(String entry) {
+        String heading = entry.replace("\n  #  ", "").lines().findFirst().orElse("");
+        return heading.matches("  # \\d+ .*?: .*") ? heading.substring(heading.indexOf(": ") + 1) + "," : "";
+    }
+
+    /** Returns whether a list such as {@code host.a, host.b[0..4],} has the address. */
+    private static boolean lists(String list, Address address) {
         if (address.key().isEmpty()) {
             return list.contains(" " + address + ",");
         }
@@ -142,7 +191,9 @@ public final class ShortViewHidesNothing implements Invariant {
 
     /** Returns the reasons and the values of an entry. */
     private static Stream<String> details(String entry) {
-        return entry.lines().filter(line -> line.startsWith("  # (") || line.startsWith("      "));
+        return entry.lines()
+                .filter(line -> line.startsWith("  # (") || line.startsWith("   "))
+                .filter(line -> !NO_CHANGE.matcher(line).matches());
     }
 
     /** An entry for several resources has a placeholder where a value only repeats the host. */

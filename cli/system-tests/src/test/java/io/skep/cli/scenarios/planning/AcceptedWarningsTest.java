@@ -78,7 +78,7 @@ class AcceptedWarningsTest {
         write("outputs.hcl", "output \"name\" { value = \"shop\" }\n");
 
         assertThat(skep.output(0, "plan"))
-                .containsSubsequence("db:2", "Changes to outputs", "Impact", NOTICE, HAZARD, "Plan: ");
+                .containsSubsequence("db:2", "Changes to outputs", NOTICE, HAZARD, "WILL BE DOWN", "Plan: ");
     }
 
     @ParameterizedTest

@@ -58,7 +58,7 @@ class PlanImpactTest extends FleetFixture {
     @BeforeEach
     void create_the_swarm() throws IOException {
         writeTopology(TOPOLOGY);
-        assertThat(succeed("apply", "-auto-approve")).doesNotContain("Impact");
+        assertThat(succeed("apply", "-auto-approve")).doesNotContain("drained", "is deleted", "is lost");
     }
 
     @Test
@@ -92,8 +92,7 @@ class PlanImpactTest extends FleetFixture {
 
     @Test
     void an_upgrade_lists_the_drains_in_the_order_of_the_apply() throws IOException {
-        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-out=next.plan"))
-                .contains("""
+        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-out=next.plan")).contains("""
                 Nodes drained, in this order:
                   1. worker-3 (engine restart)
                   2-3. worker-0, worker-1, worker-2, worker-4 (engine restart; 2 at a time)
@@ -127,11 +126,17 @@ class PlanImpactTest extends FleetFixture {
                           # 9 engines will be updated in place: engine.manager["alpha", "bravo",
                           #   "charlie"], engine.worker[0..5]
                               ~ version = "27.5" -> "28.5"
-                        """).doesNotContain("nodes will be updated")
+                        """)
+                .doesNotContain("nodes will be updated")
                 .contains("1-6. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5"
                         + " (engine restart; 1 at a time)\n  7-9. bravo");
         assertThat(plan(upgrade, "-full"))
-                .contains("# engine.worker[5] will be updated in place", "8. charlie (engine restart)", "# node.worker[5] will be updated in place", "because its engine changes version", "on bravo (first at this step)")
+                .contains(
+                        "# engine.worker[5] will be updated in place",
+                        "8. charlie (engine restart)",
+                        "# node.worker[5] will be updated in place",
+                        "because its engine changes version",
+                        "on bravo (first at this step)")
                 .doesNotContain("9 engines");
     }
 
@@ -233,8 +238,8 @@ class PlanImpactTest extends FleetFixture {
 
         assertThat(plan(named, "-replace=host.worker[0]"))
                 .contains("worker-1 (host.worker[0]) (replacement)")
-.doesNotContain("node.worker[0]");
-assertThat(plan(named, "-replace=host.worker[0]", "-full"))
+                .doesNotContain("node.worker[0]");
+        assertThat(plan(named, "-replace=host.worker[0]", "-full"))
                 .contains("# node.worker[0] must be replaced\n  # (because its host is replaced)\n\n");
     }
 

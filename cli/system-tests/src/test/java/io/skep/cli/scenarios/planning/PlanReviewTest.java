@@ -75,7 +75,7 @@ class PlanReviewTest extends CommandFixture {
                         "(sensitive value)")
                 .doesNotContain(CANARY, "<script", "\u001b", "src=", "http:", "https:");
         assertThat(comment)
-                .contains("**Plan: 7 to add", "`````diff\n", "(sensitive value)")
+                .contains("**Plan: 5 to add", "`````diff\n", "(sensitive value)")
                 .doesNotContain(CANARY, "\u001b");
         assertThat(comment.lines().filter(line -> line.contains("- item")))
                 .singleElement()
@@ -87,8 +87,8 @@ class PlanReviewTest extends CommandFixture {
         skep = skep.with(Map.of("SKEP_VAR_password", CANARY + "-new"));
         save(TOPOLOGY);
         assertThat(List.of(succeed("show", "-html", "next.plan"), succeed("show", "-markdown", "next.plan")))
-                .allSatisfy(
-                        text -> assertThat(text).contains("rolling update: env").doesNotContain(CANARY));
+                .allSatisfy(text ->
+                        assertThat(text).contains("PASSWORD", "rolling update").doesNotContain(CANARY));
     }
 
     @Test
@@ -146,7 +146,7 @@ class PlanReviewTest extends CommandFixture {
         assertThat(succeed("show", "-html", "next.plan"))
                 .contains("&lt;b&gt;@team")
                 .doesNotContain("<b>");
-        assertThat(succeed("show", "-markdown", "next.plan")).contains("- `` host.odd[\"`<b>@team`\"] `` (the machine");
+        assertThat(succeed("show", "-markdown", "next.plan")).contains("- `` `<b>@team` `` (the machine");
     }
 
     @Test
@@ -168,7 +168,7 @@ class PlanReviewTest extends CommandFixture {
         assertThat(full).contains("+ engine.node[499]\n", "This comment is shortened");
         assertThat(List.of(comment, full)).allSatisfy(text -> {
             assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
-            assertThat(outsideCode(text)).contains("Plan: 1501 to add").doesNotContain("engine.node");
+            assertThat(outsideCode(text)).contains("Plan: 501 to add").doesNotContain("engine.node");
         });
     }
 

@@ -49,7 +49,7 @@ class PlanViewOptionsTest extends FakeFleetFixture {
         cli.run("apply", "-auto-approve");
         cli.write("main.hcl", "skep { name = \"shop\" }\nthing \"a\" { color = \"red\" }\n");
 
-        assertThat(cli.run("plan", "-summary").out()).contains("Destroyed\n\n  - thing.b");
+        assertThat(cli.run("plan", "-summary").out()).contains("To destroy\n\n  - thing.b");
     }
 
     @Test

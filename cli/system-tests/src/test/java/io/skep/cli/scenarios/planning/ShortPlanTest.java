@@ -107,31 +107,24 @@ class ShortPlanTest {
     }
 
     @Test
-    void the_first_plan_fits_in_80_lines_and_has_what_the_user_wrote() {
+    void the_first_plan_fits_in_55_lines_and_has_what_the_user_wrote() {
         String plan = run("plan", "-out=saved");
 
-        assertThat(plan.lines()).hasSizeLessThanOrEqualTo(80);
+        assertThat(plan.lines()).hasSizeLessThanOrEqualTo(55);
         assertThat(creations(plan)).isEqualTo("""
-                Created
-
-                  # 3 hosts will be created:
-                  #   host.node["alpha", "bravo", "charlie"]
+                  # 3 hosts will be created: host.node["alpha", "bravo", "charlie"]
                       + driver   = "simulated"
                       + engine   = {}
                       + firewall = { allow = [{ ports = ["443", "80"] }] }
                       + swarm    = { role = "manager" }
-
                   # swarm.cluster will be created
-
                   # network.web will be created
-
                   # volume.db will be created
                       + name   = "umami_umami-db-data"
                       + host   = "bravo"
                       + backup = { password = (sensitive value),
                                    repository = "/srv/backups",
                                    schedule = "0 3 * * *" }
-
                   # service.umami_db will be created
                       + image  = "postgres:15-alpine"
                       + env    = { POSTGRES_DB = "umami",
@@ -142,7 +135,6 @@ class ShortPlanTest {
                                       "pg_isready -U $${POSTGRES_USER} -d $${POSTGRES_DB}"],
                                    interval = "5s", retries = 5, timeout = "5s" }
                       + mount  = ["umami_umami-db-data:/var/lib/postgresql/data"]
-
                   # service.umami_umami will be created
                       + image   = "ghcr.io/umami-software/umami:latest"
                       + env     = { APP_SECRET = "replace-me-with-a-random-string",
@@ -152,7 +144,6 @@ class ShortPlanTest {
                                     interval = "5s", retries = 5, timeout = "5s" }
                       + init    = true
                       + network = ["umami_default", "web"]
-
                   # module.caddy will be created
                   # (runs caddy:2; publishes 80/tcp, 443/tcp)
                       + source        = "skep/caddy"
@@ -161,19 +152,15 @@ class ShortPlanTest {
                       + resolve_image = "never"
                       + sites         = { "stats.example.org" = { port = 3000,
                                                                   service = "umami_umami" } }
-
-                The totals also count 1 backup, 3 engines, 3 firewalls and 3 nodes.
-
-                Not shown: defaults and 14 derived resources. To see everything, add -full.
                 """);
-        assertThat(plan).contains("Plan: 32 to add, 0 to change, 0 to destroy.");
+        assertThat(plan).contains("Plan: 9 to add, 0 to change, 0 to destroy.");
         assertThat(creations(skep.run("show", "saved").out())).isEqualTo(creations(plan));
         assertThat(skep.run("show", "-full", "saved").out())
                 .contains(
                         "# module.caddy.config.caddyfile will be created",
                         "# package.skep_restic[\"alpha\"] will be created",
                         "\"com.docker.stack.namespace\" = \"umami\"")
-                .doesNotContain("add -full");
+                .contains("Plan: 32 to add");
     }
 
     @Test
@@ -189,7 +176,7 @@ class ShortPlanTest {
     }
 
     @Test
-    void nothing_that_is_changed_or_destroyed_is_folded_into_a_module_or_left_out_as_derived() throws IOException {
+    void nothing_that_changes_in_a_module_is_folded_into_it() throws IOException {
         run("apply", "-auto-approve");
         Files.writeString(
                 directory.resolve("main.hcl"),
@@ -201,18 +188,18 @@ class ShortPlanTest {
 
         assertThat(shortView)
                 .contains(
-                        "# module.caddy.service.proxy will be updated in place",
+                        "# module.caddy.service.proxy (caddy-proxy) will be updated in place",
                         "[\"node.hostname==alpha\"] -> [\"node.hostname==bravo\"]",
                         "+ numbers.example.org {",
-                        "# firewall_member.node[\"charlie\"] will be",
-                        "# package.skep_rsync[\"charlie\"] will be");
+                        "# host.node[\"charlie\"] will be destroyed")
+                .doesNotContain("firewall_member", "skep_rsync");
         Plan plan = PlanFile.read(directory.resolve("saved"), Components.real().types(), StateEncryption.NONE);
         String fullView = skep.run("show", "-full", "saved").out();
         assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView)).isEmpty();
         assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView.replace("==bravo", "")))
                 .hasValueSatisfying(violation -> assertThat(violation).contains("lacks", "==bravo"));
-        assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView.replace("# firewall_member", "# ")))
-                .contains("the plan does not name firewall_member.node[\"charlie\"]");
+        assertThat(ShortViewHidesNothing.findHidden(plan, fullView, shortView.replace("# host.node", "# node")))
+                .contains("the plan does not name host.node[\"charlie\"]");
     }
 
     @Test
@@ -228,7 +215,7 @@ class ShortPlanTest {
     void only_the_users_own_volumes_are_a_hazard_when_a_proxy_loses_its_host() throws IOException {
         run("apply", "-auto-approve");
         assertThat(run("plan", "-replace=host.node[\"alpha\"]"))
-                .contains("module.caddy.service.proxy: caddy-config, caddy-data")
+                .contains("module.caddy: caddy-config, caddy-data")
                 .doesNotContain("local-data-", "no longer mounts");
 
         Files.writeString(
@@ -248,6 +235,6 @@ class ShortPlanTest {
     }
 
     private static String creations(String plan) {
-        return plan.substring(plan.indexOf("Created\n"), plan.indexOf("add -full.\n") + "add -full.\n".length());
+        return plan.substring(plan.indexOf("  # 3 hosts"), plan.indexOf("\n\n", plan.indexOf("  # 3 hosts")) + 1);
     }
 }

@@ -77,7 +77,7 @@ class TaskImpactTest extends FleetFixture {
                 .isEqualTo("[{\"address\":\"service.db\",\"volumes\":[\"data\"]}]");
         String applied = output(0, "apply", "-auto-approve", "-var", variable);
         ExpectedWarnings.assertRaised(VolumeWarnings.DATA_LEFT_BEHIND, applied);
-        assertThat(applied).contains("service.db: data").doesNotContain("No data is deleted");
+        assertThat(applied).contains("\n  db: data (").doesNotContain("No data is deleted");
         assertThat(hostsOf("db")).containsExactly("w1");
     }
 
@@ -109,7 +109,7 @@ class TaskImpactTest extends FleetFixture {
         succeed("apply", "-auto-approve", "-var", "on=w1", "-var", "availability=pause");
         assertThat(hostsOf("db")).containsExactly("w0");
 
-        assertThat(output(0, "apply", "-auto-approve", "-var", "on=w1")).contains("service.db: data");
+        assertThat(output(0, "apply", "-auto-approve", "-var", "on=w1")).contains("\n  db: data (");
         assertThat(hostsOf("db")).containsExactly("w1");
     }
 
@@ -124,7 +124,7 @@ class TaskImpactTest extends FleetFixture {
 
         String holder = hostsOf("db").getFirst();
         writeSettings("constraints = [\"node.hostname==" + first.getFirst() + "\"]\n" + HOST_PORT);
-        assertThat(output(0, "plan", "-var", "tag=2")).contains("service.db: data");
+        assertThat(output(0, "plan", "-var", "tag=2")).contains("\n  db: data (");
         writeSettings("constraints = [\"node.hostname==" + holder + "\"]\n" + HOST_PORT);
         assertThat(output(0, "apply", "-auto-approve", "-var", "tag=3")).doesNotContain("left behind");
         assertThat(hostsOf("db")).containsExactly(holder);
@@ -135,9 +135,9 @@ class TaskImpactTest extends FleetFixture {
         deploy(ON_WORKERS + "\nreplicas = 2");
 
         writeSettings(ON_WORKERS);
-        assertThat(output(0, "plan")).contains("service.db  (scaled down)", "service.db: data");
+        assertThat(output(0, "plan")).contains("db (with fewer replicas)", "\n  db: data (");
         assertThat(output(0, "plan", "-destroy", "-target=service.db"))
-                .contains("service.db: data  (stays on its node, unused)");
+                .contains("db: data (stays on its node, unused)");
         writeTopology(TOPOLOGY.formatted("mode = \"global\"").replace("\"data\"", "\"other\""));
         assertThat(impact().at("/left_behind/0/volumes").toString()).isEqualTo("[\"data\"]");
     }
@@ -166,7 +166,7 @@ class TaskImpactTest extends FleetFixture {
                     {"Type": "bind", "Source": "/var/run/docker.sock", "Target": "/docker.sock"}]}}}"""));
 
         assertThat(output(0, "plan", "-var", "on=w1"))
-                .contains("not managed by skep", "service.ledger: /srv/books  (")
+                .contains("not managed by skep", "ledger: /srv/books (")
                 .doesNotContain("service.db");
         assertThat(impact("-var", "on=w1").path("services_complete").asBoolean())
                 .isTrue();

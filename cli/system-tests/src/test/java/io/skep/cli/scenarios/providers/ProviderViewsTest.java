@@ -85,8 +85,8 @@ class ProviderViewsTest {
         assertThat(project.run(0, "plan", "-out=plan"))
                 .contains(
                         "fake_object.a has changed", "~ value = \"one\" -> \"other\"", "~ value = \"other\" -> \"one\"")
-                .contains("fake_object.a  (skep cannot know what that interrupts or erases)")
-                .doesNotContain("is lost");
+                .contains("fake_object.a (skep cannot know what that interrupts or erases)")
+                .doesNotContain("is lost", "No data is deleted");
         JsonNode plan = JsonMapper.shared().readTree(project.run(0, "show", "-json", "plan"));
         assertThat(plan.at("/resource_drift/0/change/before").toString())
                 .isEqualTo("{\"id\":\"id1\",\"name\":\"www\",\"value\":\"one\"}");
@@ -98,7 +98,7 @@ class ProviderViewsTest {
         assertThat(project.run(0, "plan", "-concise"))
                 .contains(
                         "-/+ fake_object.a  (name)",
-                        "cannot be undone:\n    fake_object.a  (skep cannot know what it holds");
+                        "cannot be undone:\n  fake_object.a (skep cannot know what it holds");
         assertThat(project.run(0, "plan", "-destroy", "-json"))
                 .contains("\"kind\":\"provider_resource\"", "\"remove\":1");
     }

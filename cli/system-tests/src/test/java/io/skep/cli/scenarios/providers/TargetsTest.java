@@ -91,7 +91,7 @@ class TargetsTest {
         project.write(topology).apply();
         provider.changes().clear();
         assertThat(project.apply("-target=host.w", "-replace=host.w"))
-                .contains("Drain", "node.w must be replaced", "directory.data[\"w\"] must be replaced", LEFT_OUT);
+                .contains("Drain", "Join w", "directory.data[\"w\"] must be replaced", LEFT_OUT);
         assertThat(provider.changes()).isEmpty();
         project.apply();
         project.assertNoChanges();
@@ -157,7 +157,7 @@ class TargetsTest {
                 """;
         project.write(topology).apply();
         assertThat(project.write(topology.replace("1400", "1300")).apply("-target=network.front"))
-                .contains("service.web (rolling update: networks)");
+                .contains("WILL BE DOWN: web (briefly: rolling update;");
         project.assertNoChanges();
     }
 
@@ -174,8 +174,9 @@ class TargetsTest {
         String applied = project.apply("-target=fake_object.b");
 
         assertThat(applied.substring(applied.lastIndexOf("Outputs:")))
-                .contains("names = [\"a\"]", "b = ")
-                .doesNotContain("known after apply", "ids");
+                .contains("b = ")
+                .doesNotContain("known after apply", "ids", "names");
+        assertThat(project.run(0, "output")).contains("names = [\"a\"]");
         assertThat(project.apply("-target=fake_object.b"))
                 .contains("No changes.")
                 .doesNotContain("known after apply");

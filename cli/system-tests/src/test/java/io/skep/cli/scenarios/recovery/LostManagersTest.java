@@ -62,9 +62,7 @@ class LostManagersTest extends FleetFixture {
         world.vanish("m-2");
 
         assertThat(unwrappedOutput(8, "swarm", "recover"))
-                .contains(
-                        "may restart or stop: service.db, service.web (tasks on nodes that go out of service)",
-                        VolumeWarnings.DATA_LEFT_BEHIND.label());
+                .contains("be down", "db", "web", VolumeWarnings.DATA_LEFT_BEHIND.label());
     }
 
     @Test

@@ -33,7 +33,7 @@ class SwarmCommandImpactTest extends FleetFixture {
         assertThat(unwrappedOutput(0, "swarm", "backup", "-host=m[1]"))
                 .containsSubsequence(
                         "Engines restarted without a drain: host.m[1]",
-                        "Lowest quorum margin is 0",
+                        "no other may fail",
                         "cannot be undone: host.m[1]: container import-job",
                         "archive its Raft log",
                         "Check the services",

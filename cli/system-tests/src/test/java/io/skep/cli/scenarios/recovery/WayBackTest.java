@@ -197,7 +197,7 @@ class WayBackTest extends FleetFixture {
     void the_flag_erases_at_once() throws IOException {
         writeTopology(HOSTS);
         assertThat(run(0, "apply -erase-volumes -auto-approve"))
-                .contains("cannot be undone: volume.db (it has NO BACKUP)");
+                .contains("cannot be undone: volume db on b (it has NO BACKUP)");
         assertThat(data("b", "db")).isEmpty();
         assertThat(data("b", "db.old-1")).isEmpty();
     }
@@ -241,10 +241,10 @@ class WayBackTest extends FleetFixture {
     void a_repository_that_the_plan_deletes_is_no_way_back() throws IOException {
         apply(BACKED_UP.replace("s3:https://s3.invalid/db", "/srv/repo"));
         assertThat(run(0, "plan -destroy"))
-                .contains("volume.db (the data; no way back, unless its repository is on a mounted share");
+                .contains("volume db on b (the data; no way back, unless its repository is on a mounted share");
         apply(BACKED_UP.replace("s3:https://s3.invalid/db", "rest:http://${host.a.address}:8000/db"));
         assertThat(run(0, "plan -destroy"))
-                .contains("volume.db (the data; no way back, because its repository is on a)");
+                .contains("volume db on b (the data; no way back, because its repository is on a)");
     }
 
     @Test
@@ -252,7 +252,7 @@ class WayBackTest extends FleetFixture {
         apply(BACKED_UP);
         failing = "now last";
         assertThat(run(0, "destroy -erase-volumes -auto-approve"))
-                .contains("volume.db (the data; no way back, because it has no good snapshot yet)");
+                .contains("volume db on b (the data; no way back, because it has no good snapshot yet)");
     }
 
     @Test

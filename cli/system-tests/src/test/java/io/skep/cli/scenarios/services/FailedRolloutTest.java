@@ -154,8 +154,7 @@ class FailedRolloutTest {
         assertThat(fleet.run("apply", "-auto-approve").exit()).isEqualTo(11);
 
         fleet.edit("replicas = 4", "replicas = 5");
-        assertThat(fleet.run("apply", "-auto-approve").err())
-                .containsIgnoringWhitespaces("docker service update --force web");
+        assertThat(fleet.run("apply", "-auto-approve").err()).containsIgnoringWhitespaces("restart -service=web");
         assertThat(forcedUpdates(fleet)).isZero();
     }
 

@@ -83,7 +83,9 @@ class NetworkFitTest extends FleetFixture {
         addNode("w", "worker");
         addNetworks("network \"front\" {}\nnetwork \"fixed\" { subnet = \"10.200.0.0/24\" }");
 
-        assertThat(unwrap(apply())).contains("so the swarm gets 10.32.0.0/11").doesNotContain("the host uses");
+        assertThat(unwrap(apply())).doesNotContain("address pool", "the host uses");
+        assertThat(swarm().ingress().orElseThrow().at("/IPAM/Config/0/Subnet").asString())
+                .isEqualTo("10.32.0.0/24");
 
         assertThat(network("front").at("/IPAM/Config/0/Subnet").asString()).isEqualTo("10.32.1.0/24");
     }

@@ -87,7 +87,7 @@ class NetworksTest extends CommandFixture {
         writeSettings(setting);
         assertThat(skep.run("plan").out())
                 .contains("network.front must be replaced")
-                .contains("service.db will be updated in place", "service.web will be updated in place")
+                .contains("2 services will be updated in place: service.db, service.web")
                 .contains("Plan: 1 to add, 2 to change, 1 to destroy.");
         assertThat(applyWithSettings(setting).out()).doesNotContain("Remove service");
         assertThat(applyWithSettings("").out()).doesNotContain("Remove service");
@@ -100,7 +100,8 @@ class NetworksTest extends CommandFixture {
 
         assertThat(unwrap(applyWithSettings("attachable = true").out()))
                 .contains(
-                        "service.db, service.web (2 rolling updates: networks)",
+                        "web (2 rolling updates;",
+                        "db (briefly: 2 rolling updates;",
                         "service db: 1 task restarted on m (2 times)");
     }
 
@@ -121,7 +122,7 @@ class NetworksTest extends CommandFixture {
         String plan = skep.run("plan").out();
         ExpectedWarnings.assertRaised(ClusterWarnings.NETWORK_REPLACED_IN_USE, plan);
         assertThat(plan)
-                .contains("service.web must be replaced")
+                .contains("2 services must be replaced: service.db, service.web")
                 .containsIgnoringWhitespaces("both networks would use the")
                 .containsIgnoringWhitespaces("These services stop in the meantime: service.db, service.web.");
         assertThat(applyWithSettings("subnet = \"10.9.0.0/24\"\n  attachable = true")

@@ -229,7 +229,7 @@ class StacksBesideOtherToolsTest {
         ExpectedWarnings.assertRaised(StackWarnings.STACK_VOLUMES_RENAMED, output);
         assertThat(output)
                 .contains(
-                        "3 to add, 0 to change, 3 to destroy",
+                        "2 to add, 0 to change, 2 to destroy",
                         "Docker cannot rename a stack",
                         "stays in one_data",
                         "set name = \"one\"");

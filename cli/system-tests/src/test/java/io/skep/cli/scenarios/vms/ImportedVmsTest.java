@@ -62,7 +62,7 @@ class ImportedVmsTest extends ProviderVmsFixture {
         edit(HOST_IMPORTS, hasBlock ? HOST_IMPORTS : "");
         edit("memory   = 1", "memory   = 2");
 
-        assertThat(succeed("plan")).contains("2 of 3 managers reachable").doesNotContain("no quorum");
+        assertThat(succeed("plan")).contains("only 2 of 3 managers are up").doesNotContain("no quorum");
         apply();
 
         assertEachInItsTurn(5);

@@ -49,7 +49,7 @@ class DeclaredVolumesTest extends FleetFixture {
 
         assertThat(run(0, ON_BRAVO, "plan", "-out=next.plan"))
                 .contains(
-                        "volume.db: alpha -> bravo; pauses service.db (4 B)",
+                        "volume.db: alpha -> bravo (4 B)",
                         "WILL BE DOWN: db (while its volume is copied or replaced)",
                         "No data is deleted")
                 .doesNotContain("Warning");
@@ -65,9 +65,7 @@ class DeclaredVolumesTest extends FleetFixture {
         String replaced = TOPOLOGY.replace("debian-12", "debian-13");
 
         assertThat(run(0, replaced, "apply", "-auto-approve"))
-                .contains(
-                        "volume.db: alpha -> bravo -> alpha",
-                        "1. alpha (replacement) 2. bravo (replacement) 3. charlie")
+                .contains("volume.db: alpha -> bravo -> alpha", "alpha, bravo, charlie (replacement; 1 at a time)")
                 .doesNotContain("may be lost");
 
         assertRunsWithData("alpha", replaced);
@@ -211,7 +209,7 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(runningTasks()).isEmpty();
 
         assertThat(run(0, TOPOLOGY, "apply", "-auto-approve", "-replace=volume.db"))
-                .contains("volume.db (the data; no way back");
+                .contains("volume db on alpha (it has NO BACKUP)");
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly("alpha");
         run(0, TOPOLOGY, "plan", "-detailed-exitcode");
     }
@@ -234,7 +232,7 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(run(REFUSED, TOPOLOGY.replace("volume \"db\" {", "volume \"data\" { name = \"db\" "), "plan"))
                 .contains("moved { from = volume.db to = volume.data }");
         assertThat(run(0, unused, "apply", "-auto-approve", "-erase-volumes"))
-                .contains("cannot be undone: volume.db (the data;");
+                .contains("cannot be undone: volume db on alpha (it has NO BACKUP)");
 
         assertThat(world.file("alpha", DATA)).isEmpty();
     }

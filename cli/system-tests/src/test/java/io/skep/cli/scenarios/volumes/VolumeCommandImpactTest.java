@@ -81,7 +81,7 @@ class VolumeCommandImpactTest extends FleetFixture {
                 .doesNotContain("service.web");
 
         succeed("apply", "-auto-approve");
-        assertThat(unwrappedOutput(0, "volume", "backup", "db")).doesNotContain("Impact");
+        assertThat(unwrappedOutput(0, "volume", "backup", "db")).doesNotContain("DOWN", "is deleted", "undone");
     }
 
     @Test
@@ -113,7 +113,7 @@ class VolumeCommandImpactTest extends FleetFixture {
     @Test
     void a_restore_into_a_new_volume_has_no_impact() {
         assertThat(succeed("volume", "restore", "db", "-to=copy", "-auto-approve"))
-                .doesNotContain("Impact");
+                .doesNotContain("DOWN", "is deleted", "undone");
     }
 
     @Test

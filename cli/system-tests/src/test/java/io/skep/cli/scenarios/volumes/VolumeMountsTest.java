@@ -123,7 +123,7 @@ class VolumeMountsTest extends FleetFixture {
                 .contains(
                         "runs on alpha and writes to a volume named db there, but volume.db is on charlie",
                         "set host = host.m[\"alpha\"] in the volume's block, and apply with -replace=volume.db",
-                        "Data that may be left behind on a node: service.db: db")
+                        "Data that may be left behind on a node: db: db")
                 .doesNotContain("No data is deleted");
 
         String advised = topology.replace("charlie", "alpha");
@@ -142,7 +142,7 @@ class VolumeMountsTest extends FleetFixture {
         String plan = run(0, updated, "plan");
         ExpectedWarnings.assertRaised(VolumeWarnings.START_FIRST, plan);
         assertThat(plan)
-                .contains("Old and new task share a volume", "Services whose data may be corrupted: service.db")
+                .contains("Old and new task share a volume", "Services whose data may be corrupted: db")
                 .doesNotContain("No data is deleted");
         assertThat(run(0, updated.replace("target =", "read_only = true  target ="), "plan"))
                 .contains("No data is deleted")

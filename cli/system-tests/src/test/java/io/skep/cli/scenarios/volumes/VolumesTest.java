@@ -44,7 +44,7 @@ class VolumesTest extends CommandFixture {
         assertThat(applied.out()).containsSubsequence("volume.data:", "Create service db: done");
         assertNoChanges();
         writeTopology(TOPOLOGY.replace("\"csi\"", "\"csi\"\navailability = \"drain\""));
-        assertThat(skep.run("plan").out()).contains("service.db  (tasks that use a drained cluster volume)");
+        assertThat(skep.run("plan").out()).contains("WILL BE DOWN: db (while its cluster volume is drained)");
         assertThat(skep.run("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
     }
 }

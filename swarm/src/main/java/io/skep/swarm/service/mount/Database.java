@@ -1,6 +1,11 @@
-package io.skep.swarm.service.rules;
+package io.skep.swarm.service.mount;
 
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A database whose usual images read some variables only while the data directory is empty. Images have many names, and
@@ -9,14 +14,14 @@ import java.util.List;
  * @param variables the first-start variables, each of which may also have a form that ends in {@code _FILE}
  * @param remedy how to change a password in the running database
  */
-record Database(String name, String directory, List<String> variables, String remedy) {
-    static final Database POSTGRES = new Database(
+public record Database(String name, String directory, List<String> variables, String remedy) {
+    public static final Database POSTGRES = new Database(
             "PostgreSQL",
             "/var/lib/postgresql",
             List.of("POSTGRES_PASSWORD", "POSTGRES_USER", "POSTGRES_DB"),
             "ALTER ROLE name PASSWORD '...' in psql");
 
-    static final List<Database> ALL = List.of(
+    public static final List<Database> ALL = List.of(
             POSTGRES,
             new Database(
                     "MySQL or MariaDB",
@@ -57,4 +62,31 @@ record Database(String name, String directory, List<String> variables, String re
                     "ALTER LOGIN sa WITH PASSWORD = '...' in sqlcmd"),
             new Database(
                     "Neo4j", "/data", List.of("NEO4J_AUTH"), "ALTER USER name SET PASSWORD '...' in cypher-shell"));
+
+    /** Returns the first-start variables, each in both of its forms. */
+    public Stream<String> variablesWithFileForms() {
+        return variables.stream().flatMap(variable -> Stream.of(variable, variable + "_FILE"));
+    }
+
+    /** Returns the named volumes and the paths on the host in which a service keeps this database's files. */
+    public Set<String> dataSourcesOf(ServiceSpec service) {
+        Set<String> sources = new HashSet<>();
+        for (ServiceSpec.Mount mount : service.mounts()) {
+            Optional<String> target = mount.target().known();
+            if (!mount.readOnly().is(true) && target.isPresent() && holdsData(target.get(), service)) {
+                mount.source().known().ifPresent(sources::add);
+            }
+        }
+        return sources;
+    }
+
+    /** PostgreSQL's files may also be wherever {@code PGDATA} says. */
+    private boolean holdsData(String target, ServiceSpec service) {
+        String pgData = equals(POSTGRES) ? service.env().known().get("PGDATA") : null;
+        return isWithin(target, directory) || (pgData != null && isWithin(pgData, target));
+    }
+
+    private static boolean isWithin(String path, String outer) {
+        return (path + "/").startsWith(outer.replaceFirst("/*$", "/"));
+    }
 }
