@@ -65,6 +65,11 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         if (change instanceof Change.Update update) {
             notes.addAll(Diffing.of(types.of(update.address())).notes(update));
         }
+        if (change instanceof Change.Replace replace
+                && replace.createBeforeDestroy()
+                && change.address().is(Kinds.SECRET)) {
+            notes.add("the swarm may keep the old value for a rollback, until the next release");
+        }
         if (endsRollback(change)) {
             notes.add("it was rolled back, and now gets the topology's version");
         }

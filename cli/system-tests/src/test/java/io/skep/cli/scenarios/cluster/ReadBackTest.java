@@ -194,7 +194,7 @@ class ReadBackTest extends FleetFixture {
                 .containsSubsequence("Not deleted, because", "host.b");
 
         refused = (_, _) -> false;
-        assertThat(afterPlan(succeed("apply", "-auto-approve", "-replace=host.b")))
+        assertThat(afterPlan(succeed("apply", "-auto-approve", "-full", "-replace=host.b")))
                 .contains("machine b was deleted");
     }
 

@@ -311,6 +311,7 @@ class CommandsTest extends FakeFleetFixture {
                         }
 
                         Outputs:
+
                         first = "id1"
                         """);
         assertThat(cli.run("show", "-json").out())

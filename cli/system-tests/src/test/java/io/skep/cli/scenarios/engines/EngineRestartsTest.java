@@ -80,9 +80,7 @@ class EngineRestartsTest {
             assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine.bravo will be updated");
-            assertThat(
-                            plan.contains(
-                                    "node.bravo will be updated in place\n  # (because its engine restarts; the node goes out of service and is checked afterward)"))
+            assertThat(plan.contains("Nodes drained, in this order: bravo (engine restart)"))
                     .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).isEqualTo(restarts);
         }

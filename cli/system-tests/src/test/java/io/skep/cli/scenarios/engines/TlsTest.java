@@ -65,7 +65,7 @@ class TlsTest extends FleetFixture {
         assertThat(planned.out())
                 .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
                 .contains("6 to change")
-                .containsSubsequence("Nodes drained, in this order", "(engine restart)");
+                .containsSubsequence("Nodes drained, in this order", "(engine restart; 1 at a time)");
         RunResult rotated = expect(0, "apply", "-auto-approve");
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");

@@ -55,7 +55,8 @@ public final class ImpactIsUpperBound implements Invariant {
                 .filter(_ -> !HOST_FAULTS.matcher(result.operation().faults()).find())
                 .flatMap(impact -> unnamedStop(impact, current)
                         .or(() -> unnamedParting(impact, current, harness))
-                        .or(() -> unnamedErasure(impact, current)));
+                        .or(() -> unnamedErasure(impact, current))
+                        .or(() -> unnamedOutage(impact, current, result)));
         if (result.operation().words().containsAll(List.of("stop", "-all"))) {
             result.impact().orElseThrow().path("left_behind").forEach(leftByShutdown::add);
         }
@@ -98,6 +99,21 @@ public final class ImpactIsUpperBound implements Invariant {
                 .findFirst()
                 .map(task -> "the task of " + task.service() + " on " + task.host()
                         + " lost its files, but the impact is " + impact);
+    }
+
+    /** A service that the plan promised to keep serving still has a task afterward. */
+    private Optional<String> unnamedOutage(JsonNode impact, Map<String, RunningTask> current, TrialResult result) {
+        return impact.path("services")
+                .valueStream()
+                .filter(named -> result.isComplete()
+                        && named.path("availability").asString("").equals("serving"))
+                .filter(named -> runs(named, previous) && !runs(named, current))
+                .findFirst()
+                .map(named -> "a service is down, but the impact has " + named);
+    }
+
+    private static boolean runs(JsonNode named, Map<String, RunningTask> tasks) {
+        return tasks.values().stream().anyMatch(task -> isAbout(named, task.service()));
     }
 
     private Optional<String> unnamedStop(JsonNode impact, Map<String, RunningTask> current) {

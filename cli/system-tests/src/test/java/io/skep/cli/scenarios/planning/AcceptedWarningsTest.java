@@ -62,8 +62,7 @@ class AcceptedWarningsTest {
         String output = skep.output(new StringWriter(), "no\n", 1, "apply");
 
         assertThat(output)
-                .containsSubsequence(
-                        "service.shop_db", NOTICE, HAZARD, "3 warnings (1 hazard)", "Plan: ", "Type \"yes\"");
+                .containsSubsequence("service.shop_db", NOTICE, HAZARD, "skep explain ", "Plan: ", "Type \"yes\"");
         assertThat(output)
                 .containsSubsequence("service.shop_db", COMPOSE_NOTICE, HAZARD)
                 .containsOnlyOnce(HAZARD);

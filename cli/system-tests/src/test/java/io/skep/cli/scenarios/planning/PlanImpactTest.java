@@ -210,7 +210,7 @@ class PlanImpactTest extends FleetFixture {
         assertThat(plan(TOPOLOGY, "-replace=host.manager[\"bravo\"]"))
                 .contains("bravo (replacement)", "At its smallest, the swarm has 2 managers, of which none may fail");
         assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-full", "-target=engine.worker[0]"))
-                .contains("Nodes drained", "worker")
+                .contains("restarted without a drain", "worker")
                 .doesNotContain("may fail");
     }
 

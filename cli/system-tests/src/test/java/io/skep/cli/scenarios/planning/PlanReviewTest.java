@@ -164,11 +164,16 @@ class PlanReviewTest extends CommandFixture {
         String comment = succeed("show", "-markdown", "next.plan");
         String full = succeed("show", "-markdown", "-full", "next.plan");
 
-        assertThat(comment).contains("# 500 hosts will be created", "# 497 nodes will be created", "Engines (500)");
-        assertThat(full).contains("+ engine.node[499]\n", "This comment is shortened");
+        assertThat(comment)
+                .contains(
+                        "Plan: 501 to add",
+                        "# 500 hosts will be created",
+                        "# 497 nodes will be created",
+                        "Engines (500)");
+        assertThat(full).contains("Plan: 1501 to add", "+ engine.node[499]\n", "This comment is shortened");
         assertThat(List.of(comment, full)).allSatisfy(text -> {
             assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
-            assertThat(outsideCode(text)).contains("Plan: 501 to add").doesNotContain("engine.node");
+            assertThat(outsideCode(text)).doesNotContain("engine.node");
         });
     }
 

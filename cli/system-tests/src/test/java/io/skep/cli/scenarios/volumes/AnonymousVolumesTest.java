@@ -145,7 +145,7 @@ class AnonymousVolumesTest extends FleetFixture {
         assertThat(succeed("status")).doesNotContain("anonymous");
         writeTopology(HOSTS);
         assertThat(unwrappedOutput(0, "plan"))
-                .contains("service.cms: " + LOSS, "service.site_cms: " + LOSS)
+                .contains(" cms: " + LOSS, " site_cms: " + LOSS)
                 .doesNotContain(HAZARD);
     }
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists what a plan deletes for good, with the user's own data first. */
@@ -72,7 +71,7 @@ record LossesView(PlanIndex index, DataImpactView data, HostImpactView hosts) {
                         .toList();
             case SNAPSHOTS -> data.lostSnapshots();
             case CONTENT -> ImpactView.addresses(lost, "any content that skep did not write");
-            case SECRET -> secrets(lost);
+            case SECRET -> ImpactView.addresses(lost, "the value, unless you have a copy");
             case SWARM -> List.of(new Item("the swarm", "its Raft data, certificate authority and join tokens"));
             case PROVIDER_RESOURCE ->
                 ImpactView.addresses(
@@ -113,16 +112,5 @@ record LossesView(PlanIndex index, DataImpactView data, HostImpactView hosts) {
 
     private Optional<Address> moduleOf(PermanentLoss loss) {
         return new ShippedResources(index).moduleOf(loss.address());
-    }
-
-    private List<Item> secrets(List<Address> lost) {
-        Map<Boolean, List<Address>> byRotation = lost.stream()
-                .collect(Collectors.partitioningBy(
-                        secret -> index.plan().desired().containsKey(secret.withoutDeposedSuffix())));
-        List<Item> items = new ArrayList<>(
-                ImpactView.addresses(byRotation.getOrDefault(false, List.of()), "the value, unless you have a copy"));
-        items.addAll(ImpactView.addresses(
-                byRotation.getOrDefault(true, List.of()), "the old value, once no rollback can need it"));
-        return items;
     }
 }

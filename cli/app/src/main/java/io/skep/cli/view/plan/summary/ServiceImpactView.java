@@ -25,6 +25,10 @@ import java.util.stream.Collectors;
 final class ServiceImpactView {
 
     private final List<ServiceOutlook> outlooks;
+
+    /** No client reaches these, so they are named only if the plan interrupts nothing else. */
+    private final List<Address> helpers;
+
     private final PlanIndex index;
     private final boolean full;
 
@@ -35,15 +39,20 @@ final class ServiceImpactView {
         this.index = index;
         this.full = detail == PlanDetail.FULL;
         ShippedResources modules = new ShippedResources(index);
-        List<ServiceOutlook> own = impact.outlooks().stream()
-                .filter(outlook -> !modules.isHelper(outlook.service().service()))
+        Map<Boolean, List<ServiceOutlook>> byHelper = impact.outlooks().stream()
+                .collect(Collectors.partitioningBy(
+                        outlook -> modules.isHelper(outlook.service().service())));
+        this.outlooks = byHelper.getOrDefault(false, List.of());
+        this.helpers = byHelper.getOrDefault(true, List.of()).stream()
+                .filter(_ -> full || outlooks.isEmpty())
+                .map(outlook -> outlook.service().service())
                 .toList();
-        this.outlooks = full || own.isEmpty() ? impact.outlooks() : own;
     }
 
     /** Returns the topics from the best news to the worst, which then stands nearest to the question. */
     List<Topic> topics() {
         return List.of(
+                Topic.plain("Helper services that may restart or stop", named(helpers, "they serve no clients")),
                 Topic.plain("Jobs and idle services", items(Availability.NOT_SERVING)),
                 Topic.plain("Will keep serving", items(Availability.SERVING)),
                 Topic.warning("May be down", items(Availability.MAY_BE_DOWN)),
@@ -71,7 +80,8 @@ final class ServiceImpactView {
         ServiceImpact service = outlook.service();
         return outlook.fates().stream()
                 .filter(fate -> fate.availability() == outlook.availability())
-                .limit(outlook.availability() == Availability.DOWN ? Long.MAX_VALUE : 1).map(fate -> new Story(during(fate, service), note(fate, service)))
+                .limit(outlook.availability() == Availability.DOWN ? Long.MAX_VALUE : 1)
+                .map(fate -> new Story(during(fate, service), note(fate, service)))
                 .toList();
     }
 
