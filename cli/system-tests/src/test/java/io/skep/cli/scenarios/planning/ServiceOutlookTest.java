@@ -20,26 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class ServiceOutlookTest extends FleetFixture {
 
-    private static final String TOPOLOGY = """
-            variable "engine" { default = "27.5" }
-            variable "tag" { default = "1" }
-            host "n" {
-              for_each = toset(%s)
-              name     = each.key
-              driver "simulated" {}
-              engine { version = var.engine }
-              swarm { role = each.key == "a" ? "manager" : "worker" }
-            }
-            swarm {
-              upgrade { surge = "%s" }
-            }
-            volume "data" { host = host.n["a"] }
-            service "app" {
-              image = "app:${var.tag}"
-              %s
-            }
-            """;
-
     private static final String THREE_HOSTS = "[\"a\", \"b\", \"c\"]";
     private static final String ON_VOLUME = "mount { source = volume.data.name  target = \"/data\" }";
     private static final String START_FIRST = "update { order = \"start-first\" }";
@@ -124,10 +104,10 @@ class ServiceOutlookTest extends FleetFixture {
         deploy(THREE_HOSTS, "start-first", "mode = \"replicated\"");
         String host = hostOfTask();
 
-assertThat(output(0, "drain", "-surge=all", host)).contains("Will keep serving: app");
-succeed("activate", host);
-assertThat(output(0, "drain", hostOfTask())).contains("WILL BE DOWN: app");
-}
+        assertThat(output(0, "drain", "-surge=all", host)).contains("Will keep serving: app");
+        succeed("activate", host);
+        assertThat(output(0, "drain", hostOfTask())).contains("WILL BE DOWN: app");
+    }
 
     @Test
     void scaling_to_zero_is_an_outage_and_scaling_down_is_none() throws IOException {
@@ -140,8 +120,26 @@ assertThat(output(0, "drain", hostOfTask())).contains("WILL BE DOWN: app");
     }
 
     private void deploy(String hosts, String surge, String settings) throws IOException {
-        writeTopology(TOPOLOGY.formatted(hosts, surge, settings.replace(";", "\n")));
-succeed("apply", "-auto-approve");
+        writeTopology("""
+            variable "engine" { default = "27.5" }
+            variable "tag" { default = "1" }
+            host "n" {
+              for_each = toset(%s)
+              name     = each.key
+              driver "simulated" {}
+              engine { version = var.engine }
+              swarm { role = each.key == "a" ? "manager" : "worker" }
+            }
+            swarm {
+              upgrade { surge = "%s" }
+            }
+            volume "data" { host = host.n["a"] }
+            service "app" {
+              image = "app:${var.tag}"
+              %s
+            }
+            """.formatted(hosts, surge, settings.replace(";", "\n")));
+        succeed("apply", "-auto-approve");
     }
 
     private JsonNode outlook(String... flags) {
@@ -160,10 +158,13 @@ succeed("apply", "-auto-approve");
     }
 
     private String hostOfTask() {
- return JsonMapper.shared().readTree(skep.run("ps", "-json", "app").out().lines().toList().getLast()).at("/tasks/0/node").asString();
-}
+        return JsonMapper.shared()
+                .readTree(skep.run("ps", "-json", "app").out().lines().toList().getLast())
+                .at("/tasks/0/node")
+                .asString();
+    }
 
-private long fewestTasksDuring(String... command) {
+    private long fewestTasksDuring(String... command) {
         isWatching = true;
         succeed(command);
         return fewestTasks.get();
