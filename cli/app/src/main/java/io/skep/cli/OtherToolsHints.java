@@ -106,7 +106,7 @@ final class OtherToolsHints {
                         "To remove everything, including the hosts that skep created, run `skep destroy`. To remove one service or stack, delete its block and run `skep apply`.";
                     case "delete", "rm", "remove", "kill", "leave" -> REMOVE;
                     case "rollback", "undo", "revert" ->
-                        "To take a stack or a service back to its last whole release, run `skep rollback NAME`.";
+                        "To take a stack or a service back to its previous complete release, run `skep rollback NAME`.";
                     case "upgrade", "update", "edit", "set", "patch" ->
                         "Change the topology, such as a service's image or a host's `engine { version = \"28\" }`, and run `skep apply`. To update modules and providers, run `skep init -upgrade`.";
                     case "scale" ->

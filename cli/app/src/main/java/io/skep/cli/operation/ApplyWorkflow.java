@@ -268,7 +268,7 @@ public final class ApplyWorkflow {
         List<HalfRelease> releases = plan.isCommand() ? List.of() : HalfRelease.leftBy(plan, result);
         releases.stream()
                 .filter(HalfRelease::isMixed)
-                .forEach(half -> session.reporter().hint("\n" + half.headline() + ": " + half.describe() + "."));
+                .forEach(half -> session.reporter().hint(half.headline() + ": " + half.describe() + "."));
         adviseResuming(session, result, releases, resume);
         return ExitCode.of(result);
     }

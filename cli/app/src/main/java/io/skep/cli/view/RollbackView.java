@@ -18,8 +18,8 @@ public record RollbackView(RollbackOperation operation) {
 
     /** Returns the text, without a trailing newline. */
     public String text() {
-        List<String> lines = new ArrayList<>(
-                List.of("skep will take " + operation.state().subject() + " back to its last whole release:", ""));
+        List<String> lines = new ArrayList<>(List.of(
+                "skep will take " + operation.state().subject() + " back to its previous complete release:", ""));
         operation.services().forEach((member, rollback) -> {
             lines.add("  ~ " + member.name());
             List<String> changes = changes(member, rollback);

@@ -112,7 +112,9 @@ public enum ServiceCondition {
             predicate += " until " + Wording.list(awaited, MAX_NODES, " or ") + " is back";
             detail += ", and no other node can run it";
         } else if (!service.startError().isEmpty() && !service.startError().equals(failures.lastError())) {
-            detail += ", " + SchedulerText.explain(service.startError());
+            // Beside a new task that cannot start, a full count would read as the number of those that cannot.
+            String reason = SchedulerText.explain(service.startError());
+            detail = service.running() < service.desired() ? detail + ", " + reason : reason;
         }
         if (failures.count() > 0) {
             detail += ", " + failures.count() + " failed (" + failures.lastError() + ")";

@@ -1,11 +1,10 @@
 package io.skep.cli.impact;
 
+import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,19 +24,10 @@ public record ShippedResources(PlanIndex index) {
                 .map(Address::parse);
     }
 
-    /** Returns whether a service only assists its module, as one that reloads a proxy does. No client reaches it. */
-    public boolean isHelper(Address service) {
-        return moduleOf(service).isPresent()
-                && ServiceSpec.of(index.spec(service).orElseGet(() -> index.before(service)))
-                        .ports()
-                        .isEmpty();
-    }
-
-    /** Returns the names that Docker has for the helpers. */
+    /** Returns the names of the services that only assist a proxy. */
     public Set<String> helperNames() {
-        return index.addresses(Kinds.SERVICE).stream()
-                .filter(this::isHelper)
-                .map(ObjectNames::dockerName)
-                .collect(Collectors.toSet());
+        return ProxiedSite.helpersAmong(index.addresses(Kinds.SERVICE).stream()
+                .collect(Collectors.toMap(
+                        service -> service, service -> index.spec(service).orElseGet(() -> index.before(service)))));
     }
 }

@@ -112,8 +112,8 @@ public final class CertificateLimits implements PlanCheck {
                         proxy,
                         orders + " Let's Encrypt issues " + AT_ONCE
                                 + " at once for one domain, and then one every 34 hours.")
-                .withHint("If that may be too many, wait, or keep a new host out of DNS until it has its certificates."
-                        + " With acme.email and no acme.directory, Caddy falls back on ZeroSSL."
-                        + " For trials, set acme.directory to the staging server.");
+                .withHint(
+                        "This matters only if you rebuild several times within days. Then wait between rebuilds, or keep a new host out of DNS until it has its certificates."
+                                + " For trials, set the module's acme.directory to the staging server. With acme.email and no acme.directory, Caddy falls back on ZeroSSL.");
     }
 }

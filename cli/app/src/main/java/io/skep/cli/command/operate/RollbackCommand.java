@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollback",
         description = {
-            "Take a stack or a service back to its last whole release.",
+            "Take a stack or a service back to its previous complete release.",
             "Restores the images, variables, configs and secrets of its services and scheduled jobs. Runs no migration, and leaves data as it is.",
             "-exclude leaves a service as it is. A plain apply leaves the others rolled back, until you release a new version."
         },
@@ -71,7 +71,7 @@ public final class RollbackCommand extends TopologyCommand {
         } else {
             run.print(
                     steps.isEmpty()
-                            ? "No changes. The " + release.subject() + " already runs its last whole release."
+                            ? "No changes. The " + release.subject() + " already runs its previous complete release."
                             : view.text());
         }
         if (steps.isEmpty()) {
@@ -83,8 +83,9 @@ public final class RollbackCommand extends TopologyCommand {
         Optional<ExitCode> failure = run.execute(
                 cluster, steps, run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove), resume);
         if (failure.isEmpty()) {
-            run.print(
-                    "\nRolled back " + release.subject() + ". An apply leaves it so until you release a new version.");
+            run.print("\nRolled back " + release.subject()
+                    + ". An apply leaves it so until you change its images or settings. To undo the rollback, first run: "
+                    + skep().invocation() + " rollback -lift " + name);
         }
         return failure.orElse(ExitCode.SUCCESS);
     }

@@ -48,9 +48,9 @@ public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
 
     private static String footer(List<Diagnostic> warnings) {
         if (warnings.size() == 1) {
-            return "To read more, or to accept it: skep explain " + idOf(warnings.getFirst());
+            return "To read more, and how to silence it: skep explain " + idOf(warnings.getFirst());
         }
-        return "To read more about a warning, or to accept it, give its name to explain:\n  skep explain "
+        return "To read more about a warning, and how to silence it, explain it by its name:\n  skep explain "
                 + idOf(warnings.getLast());
     }
 

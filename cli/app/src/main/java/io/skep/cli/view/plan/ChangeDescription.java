@@ -71,7 +71,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             notes.add("the swarm may keep the old value for a rollback, until the next release");
         }
         if (endsRollback(change)) {
-            notes.add("it was rolled back, and now gets the topology's version");
+            notes.add("this ends the rollback that has held it back");
         }
         if (change.address().is(Kinds.NETWORK)) {
             SuccessorNames.fromStored(metadata.forecasts(), change.address())

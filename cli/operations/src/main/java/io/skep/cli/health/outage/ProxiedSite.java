@@ -2,7 +2,9 @@ package io.skep.cli.health.outage;
 
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -31,20 +33,31 @@ public record ProxiedSite(String domain, String proxy, String service) {
                 || service.labels().has(SITES_LABEL);
     }
 
-    /** Returns the names of the services that a proxy's module runs beside the proxy, to bring it its sites. */
-    public static Set<String> helpersIn(State state) {
-        List<ResourceState> services = servicesIn(state).stream()
-                .filter(service -> !service.address().module().isEmpty())
-                .toList();
-        return services.stream()
-                .filter(service -> Values.textOf(Values.entriesOf(service.spec(), "labels"), SITES_LABEL)
+    /**
+     * Returns the names of the services that a proxy's module runs beside the proxy, to bring it its sites. No client reaches them.
+     *
+     * @param services the specs of the swarm's services
+     */
+    public static Set<String> helpersAmong(Map<Address, Entries> services) {
+        Set<String> proxyModules = services.entrySet().stream()
+                .filter(service -> Values.textOf(Values.entriesOf(service.getValue(), "labels"), SITES_LABEL)
                         .isPresent())
-                .flatMap(sync -> services.stream()
-                        .filter(service ->
-                                service.address().module().equals(sync.address().module())))
-                .filter(service -> !label(service, ROLE_LABEL).equals(PROXY_ROLE))
-                .map(service -> ObjectNames.dockerName(service.address()))
+                .map(service -> service.getKey().module())
+                .filter(module -> !module.isEmpty())
                 .collect(Collectors.toSet());
+        return services.entrySet().stream()
+                .filter(service -> proxyModules.contains(service.getKey().module()))
+                .filter(service -> !Values.entriesOf(service.getValue(), "labels")
+                        .get(ROLE_LABEL)
+                        .equals(Values.text(PROXY_ROLE)))
+                .map(service -> ObjectNames.dockerName(service.getKey()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the {@linkplain #helpersAmong helpers} that were applied. */
+    public static Set<String> helpersIn(State state) {
+        return helpersAmong(
+                servicesIn(state).stream().collect(Collectors.toMap(ResourceState::address, ResourceState::spec)));
     }
 
     private static List<ResourceState> servicesIn(State state) {

@@ -100,7 +100,7 @@ class BackupsOnHostsTest {
             assertThat(shell(lab, "cd /var/lib/docker/volumes; cat drill/_data/rows drill/_data/dump db/_data/rows"))
                     .containsExactly("one", "dumped", "two");
             assertThat(skep.run("volume", "restore", "db", PASSWORD).text())
-                    .contains("WILL BE DOWN", "db-false, db-true (while its volume is copied", "-auto-approve");
+                    .contains("WILL BE DOWN", "db-false, db-true (while skep works on its volume", "-auto-approve");
             skep.succeed("volume", "restore", "volume.db", "-auto-approve", PASSWORD);
             assertThat(shell(lab, "cat " + DATA + "/rows /var/lib/docker/volumes/db.old-*/_data/rows"))
                     .containsExactly("one", "two");

@@ -121,7 +121,7 @@ class WayBackTest extends FleetFixture {
         world.write("b", SimulatedVolumes.dataFile("db"), "later");
 
         assertThat(run(1, "volume restore db -copy=db.old-1"))
-                .contains("WILL BE DOWN: pg (while its volume is copied or replaced)", "-auto-approve");
+                .contains("WILL BE DOWN: pg (while skep works on its volume)", "-auto-approve");
         run(0, "volume restore db -copy=db.old-1 -auto-approve");
         assertThat(data("b", "db")).contains("rows");
         assertThat(data("b", "db.old-2")).contains("later");

@@ -1,23 +1,23 @@
 package io.skep.cli.scenarios.services;
 
-import java.util.Map;
-import io.skep.cli.terminal.ExitCode;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases a stack with a migration, a web service, a worker and a database, and takes the release back. */
 @Tag("long")
@@ -102,7 +102,7 @@ class RollbackTest extends FleetFixture {
         assertThat(status())
                 .contains("The stack shop is rolled back")
                 .doesNotContain("unfinished", "outside of skep", "half done");
-        assertThat(rollBack()).contains("already runs its last whole release");
+        assertThat(rollBack()).contains("already runs its previous complete release");
         assertThat(images("web", "worker")).containsExactly("web:1", "worker:1");
 
         editCompose("web:2", "web:3");
@@ -126,7 +126,7 @@ class RollbackTest extends FleetFixture {
         assertThat(apply()).contains("release-held", "No changes");
 
         editCompose("worker:2", "worker:3");
-        assertThat(apply()).contains("it was rolled back, and now gets the topology's version");
+        assertThat(apply()).contains("this ends the rollback");
         assertThat(images("worker", "db")).containsExactly("worker:3", "db:2");
         assertThat(service("worker").replicas()).contains(3L);
     }
@@ -165,13 +165,16 @@ class RollbackTest extends FleetFixture {
         swarm().crashes("migrate:2", "no such table");
         editCompose("migrate:1", "migrate:2");
 
-        assertThat(unwrappedOutput(ExitCode.JOB_FAILED.number(), "apply", "-auto-approve")).doesNotContain("rollback shop");
+        assertThat(unwrappedOutput(ExitCode.JOB_FAILED.number(), "apply", "-auto-approve"))
+                .doesNotContain("rollback shop");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRES_PASSWORD: \"${TOKEN}\"", "POSTGRES_PASSWORD_FILE: /run/secrets/token"})
     void an_earlier_password_of_a_database_is_a_hazard(String variable) throws IOException {
-        editCompose("[\"data:/data\"]", "[\"data:/var/lib/postgresql/data\"]\n    secrets: [token]\n    environment: { " + variable + " }");
+        editCompose(
+                "[\"data:/data\"]",
+                "[\"data:/var/lib/postgresql/data\"]\n    secrets: [token]\n    environment: { " + variable + " }");
         skep = skep.with(Map.of("TOKEN", "first-token-value"));
         apply();
         skep = skep.with(Map.of("TOKEN", "second-token-value"));

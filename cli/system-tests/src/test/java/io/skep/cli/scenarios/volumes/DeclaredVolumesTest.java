@@ -50,7 +50,7 @@ class DeclaredVolumesTest extends FleetFixture {
         assertThat(run(0, ON_BRAVO, "plan", "-out=next.plan"))
                 .contains(
                         "volume.db: alpha -> bravo (4 B)",
-                        "WILL BE DOWN: db (while its volume is copied or replaced)",
+                        "WILL BE DOWN: db (while skep works on its volume)",
                         "No data is deleted")
                 .doesNotContain("Warning");
         assertThat(run(0, ON_BRAVO, "apply", "next.plan")).contains("alpha keeps its old copy as the volume db.old-1");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The {@code volume} commands have the impact and the read-back of any other plan, and apply no pending edit. */
 @Tag("long")
 class VolumeCommandImpactTest extends FleetFixture {
-    private static final String PAUSE = "WILL BE DOWN: db (while its volume is copied or replaced)";
+    private static final String PAUSE = "WILL BE DOWN: db (while skep works on its volume)";
     private static final String TOPOLOGY = """
             variable "password" { sensitive = true }
             host "a" {

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -38,10 +39,10 @@ final class ServiceImpactView {
     ServiceImpactView(PlanImpact impact, PlanIndex index, PlanDetail detail) {
         this.index = index;
         this.full = detail == PlanDetail.FULL;
-        ShippedResources modules = new ShippedResources(index);
+        Set<String> helperNames = new ShippedResources(index).helperNames();
         Map<Boolean, List<ServiceOutlook>> byHelper = impact.outlooks().stream()
-                .collect(Collectors.partitioningBy(
-                        outlook -> modules.isHelper(outlook.service().service())));
+                .collect(Collectors.partitioningBy(outlook -> helperNames.contains(
+                        ObjectNames.dockerName(outlook.service().service()))));
         this.outlooks = byHelper.getOrDefault(false, List.of());
         this.helpers = byHelper.getOrDefault(true, List.of()).stream()
                 .filter(_ -> full || outlooks.isEmpty())
@@ -116,7 +117,7 @@ final class ServiceImpactView {
             case STOPS_FIRST -> "briefly: " + rollingUpdate(service) + "; old tasks stop first";
             case MOVES_WITH_GAP -> "briefly, until started on another node";
             case RECREATED -> "until created again";
-            case PAUSED -> "while its volume is copied or replaced";
+            case PAUSED -> "while skep works on its volume";
             case DETACHED -> "while its cluster volume is drained";
             case WAITS_FOR_VOLUME -> "its volume is there";
             case WAITS_FOR_NODE -> "no other node can run it";
