@@ -1,6 +1,5 @@
 package io.skep.swarm;
 
-import io.skep.swarm.impact.TaskLocations;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.order.OrderRule;
@@ -33,6 +32,7 @@ import io.skep.swarm.impact.StandaloneCollisions;
 import io.skep.swarm.impact.StartFirstNeedsCapacity;
 import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.impact.TaskFilesForecast;
+import io.skep.swarm.impact.TaskLocations;
 import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.NetworkType;
@@ -208,7 +208,8 @@ public final class SwarmTypes {
     /** Returns the extra reads that the rules and forecasts need. */
     public static List<Survey<?>> surveys() {
         return List.of(
-                SwarmImpact.SURVEY, TaskLocations.SURVEY,
+                SwarmImpact.SURVEY,
+                TaskLocations.SURVEY,
                 MovingTags.SURVEY,
                 KeptImagesAfterReleases.SURVEY,
                 StaleCredentials.SURVEY,

@@ -30,7 +30,8 @@ record FateForecast(
         Optional<List<PlannedNode>> found,
         List<PlannedNode> receivers,
         List<PlannedNode> evicting,
-        boolean unplaceable, boolean hasNoNode) {
+        boolean unplaceable,
+        boolean hasNoNode) {
 
     Serving serving(List<TaskStop> causes) {
         Map<TaskStop, ServiceFate> fates = new EnumMap<>(TaskStop.class);
@@ -93,8 +94,7 @@ record FateForecast(
         if (atOnce > 0 && atOnce < tasks.get()) {
             return ServiceFate.ROLLS;
         }
-        return hasNoNode ? ServiceFate.LOSES_NODES
-                : ServiceFate.STOPS_FIRST;
+        return hasNoNode ? ServiceFate.LOSES_NODES : ServiceFate.STOPS_FIRST;
     }
 
     /** Returns how many tasks the update replaces one after the other, or empty if that is unknown. */

@@ -46,8 +46,10 @@ public final class PlannedSwarm {
 
     public PlannedSwarm(PlanContext context) {
         this.context = context;
-        this.survey =
-                context.survey(TaskSurvey.class).map(TaskSurvey::swarm).or(() -> context.survey(TaskLocations.class).map(TaskLocations::swarm)).or(() -> context.survey(SwarmSurvey.class));
+        this.survey = context.survey(TaskSurvey.class)
+                .map(TaskSurvey::swarm)
+                .or(() -> context.survey(TaskLocations.class).map(TaskLocations::swarm))
+                .or(() -> context.survey(SwarmSurvey.class));
         this.nodes = PlannedNode.all(context);
         this.hasNewHosts = nodes.stream()
                 .anyMatch(node -> node.after().isPresent() && (node.before().isEmpty() || node.hostDestroyed()));

@@ -69,8 +69,7 @@ class ProgressInTerminalTest {
 
             assertThat(window.awaitExit()).isZero();
             assertThat(window.transcript())
-                    .containsSubsequence(
-                            "Plan: 13 to add", "Answer: yes", "Apply complete! Resources: 13 added")
+                    .containsSubsequence("Plan: 13 to add", "Answer: yes", "Apply complete! Resources: 13 added")
                     .containsOnlyOnce("note: the gate is closed")
                     .doesNotContain("steps done", "3/3", "Install Docker", "Refresh");
         }

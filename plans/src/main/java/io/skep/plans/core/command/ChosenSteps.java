@@ -1,8 +1,8 @@
 package io.skep.plans.core.command;
 
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Exemption;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ public record ChosenSteps(List<List<Step>> sequences, Set<Exemption> exemptions,
                 .map(List::copyOf)
                 .toList();
         exemptions = Set.copyOf(exemptions);
-warnings = List.copyOf(warnings);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns a single sequence. */

@@ -52,18 +52,29 @@ public record HalfRelease(ReleaseState state, Predicate<Address> wasRolledBack) 
         Predicate<Member> isJob = Member::isMigration;
         Predicate<Member> isBack = member -> wasRolledBack.test(member.address());
         // After several attempts, a service may have one of them, and not the latest.
-        Predicate<Member> isBetween = member -> state.reached().contains(member) && state.unreached().contains(member);
-        Stream<Member> old = Stream.concat(pending.stream().filter(isBack), state.unreached().stream().filter(isBetween.negate()));
+        Predicate<Member> isBetween =
+                member -> state.reached().contains(member) && state.unreached().contains(member);
+        Stream<Member> old = Stream.concat(
+                pending.stream().filter(isBack), state.unreached().stream().filter(isBetween.negate()));
         return Stream.of(
                         clause(
-                                state.reached().stream().filter(isJob.or(isBetween).negate()), "%s has the new release", "%s have the new release"),
-clause(state.reached().stream().filter(isBetween.and(isJob.negate())), "%s has an earlier attempt at it", "%s have an earlier attempt at it"),
+                                state.reached().stream()
+                                        .filter(isJob.or(isBetween).negate()),
+                                "%s has the new release",
+                                "%s have the new release"),
+                        clause(
+                                state.reached().stream().filter(isBetween.and(isJob.negate())),
+                                "%s has an earlier attempt at it",
+                                "%s have an earlier attempt at it"),
                         clause(old.filter(isJob.negate()), "%s has the old one", "%s have the old one"),
                         clause(
                                 pending.stream().filter(isJob.or(isBack).negate()),
                                 "%s has not converged with the new one",
                                 "%s have not converged with the new one"),
-                        clause(state.reached().stream().filter(isJob.and(isBetween.negate())), "the job %s has run", "the jobs %s have run"),
+                        clause(
+                                state.reached().stream().filter(isJob.and(isBetween.negate())),
+                                "the job %s has run",
+                                "the jobs %s have run"),
                         clause(
                                 pending.stream().filter(isJob),
                                 "the job %s has not completed",
@@ -90,6 +101,9 @@ clause(state.reached().stream().filter(isBetween.and(isJob.negate())), "%s has a
                                 + state.subject().name() + "`."))
                 .filter(_ -> state.isUnfinished()
                         && state.latest().since() > 0
-                        && state.services().stream().filter(member -> !member.isMigration()).anyMatch(member -> member.isPending() || state.reached().contains(member)));
+                        && state.services().stream()
+                                .filter(member -> !member.isMigration())
+                                .anyMatch(member ->
+                                        member.isPending() || state.reached().contains(member)));
     }
 }

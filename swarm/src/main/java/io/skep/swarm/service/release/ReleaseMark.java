@@ -17,7 +17,8 @@ import java.util.List;
  * @param rolledBack whether a rollback has taken the service back
  * @param lifted whether the user has lifted that rollback's hold
  */
-public record ReleaseMark(long number, long since, List<String> awaited, List<String> awaitedIds, boolean rolledBack, boolean lifted) {
+public record ReleaseMark(
+        long number, long since, List<String> awaited, List<String> awaitedIds, boolean rolledBack, boolean lifted) {
     private static final String OUTPUT = "release";
     private static final SpecReader<ReleaseMark> READER = SpecReader.of(ReleaseMark.class);
 
@@ -31,7 +32,8 @@ public record ReleaseMark(long number, long since, List<String> awaited, List<St
         Entries mark = Entries.NONE
                 .with("number", Values.number(number))
                 .with("since", Values.number(since))
-                .with("awaited", Values.texts(awaited)).with("awaited_ids", Values.texts(awaitedIds))
+                .with("awaited", Values.texts(awaited))
+                .with("awaited_ids", Values.texts(awaitedIds))
                 .with("rolled_back", Values.bool(rolledBack))
                 .with("lifted", Values.bool(lifted));
         return Entries.NONE.with(OUTPUT, mark);

@@ -1,12 +1,12 @@
 package io.skep.swarm.service.release;
 
-import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,14 +28,14 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
      * A service in the state.
      *
      * @param id its ID in the swarm; empty if its creation has not got that far
- * @param isPending whether an apply has begun to change it, and has failed or was interrupted
+     * @param isPending whether an apply has begun to change it, and has failed or was interrupted
      */
     public record Member(Address address, Entries spec, String id, ReleaseMark mark, boolean isPending) {
 
         static Member of(Address address, Entries spec, Entries outputs, boolean isPending) {
-            return new Member(address, spec, ObjectOutputs.of(outputs).id().orElse(""), ReleaseMark.of(outputs), isPending);
+            return new Member(
+                    address, spec, ObjectOutputs.of(outputs).id().orElse(""), ReleaseMark.of(outputs), isPending);
         }
-
 
         public String name() {
             return ObjectNames.dockerName(address);
@@ -72,7 +72,10 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                     Stream<Member> members = context.addresses(Kinds.SERVICE).stream()
                             .filter(service -> !service.isDeposed()
                                     && !context.storedSpec(service).entries().isEmpty())
-                            .map(service -> Member.of(service, context.storedSpec(service), context.storedOutputs(service),
+                            .map(service -> Member.of(
+                                    service,
+                                    context.storedSpec(service),
+                                    context.storedOutputs(service),
                                     context.isPending(service)));
                     Map<ReleaseSubject, ReleaseState> states = new LinkedHashMap<>();
                     group(members).forEach(state -> states.put(state.subject, state));
@@ -117,12 +120,15 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
     public List<Member> unreached() {
         ReleaseMark latest = latest();
         return services.stream()
-                .filter(service -> latest.awaited().contains(service.address.toString()) && !isCreatedSince(latest, service)).filter(service -> service.mark.number() < latest.number() && !service.isPending)
+                .filter(service ->
+                        latest.awaited().contains(service.address.toString()) && !isCreatedSince(latest, service))
+                .filter(service -> service.mark.number() < latest.number() && !service.isPending)
                 .toList();
     }
 
     private static boolean isCreatedSince(ReleaseMark attempt, Member service) {
-        return attempt.awaited().contains(service.address.toString()) && !attempt.awaitedIds().contains(service.id);
+        return attempt.awaited().contains(service.address.toString())
+                && !attempt.awaitedIds().contains(service.id);
     }
 
     /** Returns the services that have converged with the latest release, and the jobs that have run for it. */
@@ -130,7 +136,7 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
         long since = Math.max(1, latest().since());
         return services.stream()
                 .filter(service -> service.mark.number() >= since || isCreatedSince(latest(), service))
-.filter(service -> !service.mark.rolledBack() && !service.isPending)
+                .filter(service -> !service.mark.rolledBack() && !service.isPending)
                 .toList();
     }
 
@@ -138,8 +144,17 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
     ReleaseMark nextAttempt(List<Address> changed) {
         long number = latest().number() + 1;
         List<String> awaited = changed.stream().map(Address::toString).toList();
-        List<String> ids = services.stream().filter(service -> changed.contains(service.address)).map(Member::id).toList();
-return new ReleaseMark(number, isWhole() ? number : latest().since(), awaited, ids, /* rolledBack= */ false, /* lifted= */ false);
+        List<String> ids = services.stream()
+                .filter(service -> changed.contains(service.address))
+                .map(Member::id)
+                .toList();
+        return new ReleaseMark(
+                number,
+                isWhole() ? number : latest().since(),
+                awaited,
+                ids,
+                /* rolledBack= */ false,
+                /* lifted= */ false);
     }
 
     /** Returns the mark of a rollback. One that is repeated has the mark of the first. */
@@ -147,16 +162,28 @@ return new ReleaseMark(number, isWhole() ? number : latest().since(), awaited, i
         ReleaseMark latest = latest();
         if (latest.rolledBack()) {
             return new ReleaseMark(
-                    latest.number(), latest.since(), latest.awaited(), latest.awaitedIds(), /* rolledBack= */ true, /* lifted= */ false);
+                    latest.number(),
+                    latest.since(),
+                    latest.awaited(),
+                    latest.awaitedIds(),
+                    /* rolledBack= */ true,
+                    /* lifted= */ false);
         }
         Set<String> begun = services.stream()
-                .filter(service -> service.mark.number() == latest.number() || service.isPending || isCreatedSince(latest, service))
+                .filter(service -> service.mark.number() == latest.number()
+                        || service.isPending
+                        || isCreatedSince(latest, service))
                 .map(service -> service.address.toString())
                 .collect(Collectors.toSet());
         List<String> neverReached = latest.awaited().stream()
                 .filter(address -> !begun.contains(address))
                 .toList();
         return new ReleaseMark(
-                latest.number() + 1, latest.since(), neverReached, latest.awaitedIds(), /* rolledBack= */ true, /* lifted= */ false);
+                latest.number() + 1,
+                latest.since(),
+                neverReached,
+                latest.awaitedIds(),
+                /* rolledBack= */ true,
+                /* lifted= */ false);
     }
 }

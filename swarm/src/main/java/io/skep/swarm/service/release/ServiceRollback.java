@@ -1,11 +1,11 @@
 package io.skep.swarm.service.release;
 
-import java.util.Set;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;

@@ -36,7 +36,7 @@ public final class DerivedResources {
                         isImpliedPackage(delete.address(), delete.before())
                                 || StackValues.isDefaultNetwork(delete.address(), delete.before());
                     case Change.Replace replace -> isImpliedPackage(replace.address(), replace.after());
-case Change.NoOp _, Change.Update _, Change.Forget _ -> false;
+                    case Change.NoOp _, Change.Update _, Change.Forget _ -> false;
                 };
     }
 

@@ -170,14 +170,18 @@ final class ChangeView {
         description.notes().forEach(note -> out.append(noteLines(note, width)));
         // Of a replacement, only the symbol before the braces tells whether the new resource comes first.
         boolean needsBraces = !brief || description.symbol().contains("/") || Kinds.isFromProvider(address.kind());
-        description.rows().filter(rows -> !brief || !rows.isEmpty() || description.symbol().equals("+/-")).ifPresent(rows -> {
-            if (needsBraces) {
-                out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
-                out.append(" " + BlockName.of(address).header() + " {\n");
-            }
-            new DiffRowRenderer(style, out, width).write(rows, ATTRIBUTE_COLUMN);
-            out.append(needsBraces ? "    }\n" : "");
-        });
+        description
+                .rows()
+                .filter(rows ->
+                        !brief || !rows.isEmpty() || description.symbol().equals("+/-"))
+                .ifPresent(rows -> {
+                    if (needsBraces) {
+                        out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
+                        out.append(" " + BlockName.of(address).header() + " {\n");
+                    }
+                    new DiffRowRenderer(style, out, width).write(rows, ATTRIBUTE_COLUMN);
+                    out.append(needsBraces ? "    }\n" : "");
+                });
         return out.append('\n').toString();
     }
 }

@@ -238,8 +238,7 @@ class ProgressDisplayTest {
         }
         display.close();
 
-        assertThat(takeLines())
-                .containsExactly("hosts h-0, h-1, h-2: note: rebooting each host");
+        assertThat(takeLines()).containsExactly("hosts h-0, h-1, h-2: note: rebooting each host");
     }
 
     @Test

@@ -45,7 +45,8 @@ final class RealRun implements AutoCloseable {
     private static final String WAIT_FOR_ELECTION = "Wait, because an election may be in progress";
     private static final String NO_CAPACITY = ServiceWarnings.START_FIRST_BLOCKED.id();
     private static final String STALLED = "An engine that could not record a task";
-    private static final Pattern FORCE = Pattern.compile("(?:docker service update --force |skep restart -service=)(\\w+)");
+    private static final Pattern FORCE =
+            Pattern.compile("(?:docker service update --force |skep restart -service=)(\\w+)");
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");

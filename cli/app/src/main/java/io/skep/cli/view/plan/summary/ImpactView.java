@@ -277,7 +277,7 @@ public final class ImpactView {
         List<Item> items = new ArrayList<>();
         for (VolumeImpact volume : impact.volumes()) {
             if (volume.snapshot().isEmpty()) {
-                
+
                 String size = volume.bytes().map(Wording::bytes).orElse("size not known");
                 String outage = volume.parked() ? "; the services are down until the last move" : "";
                 items.add(new Item(route(volume, index), size + outage));
@@ -334,8 +334,9 @@ public final class ImpactView {
         } else if (lowest.reachable() == lowest.managers()) {
             boolean shrinks = lowest.managers() < quorum.before().managers();
             return Topic.plain(
-                    (shrinks ? "At its smallest, the swarm has " : "The swarm has ") + Wording.count(lowest.managers(), "manager")
-                            + ", of which " + (lowest.margin() == 0 ? "none" : lowest.margin()) + " may fail",
+                    (shrinks ? "At its smallest, the swarm has " : "The swarm has ")
+                            + Wording.count(lowest.managers(), "manager") + ", of which "
+                            + (lowest.margin() == 0 ? "none" : lowest.margin()) + " may fail",
                     items);
         }
         String mayFail = (lowest.margin() == 0 ? "no other" : lowest.margin() + " more") + " may fail";

@@ -1,6 +1,5 @@
 package io.skep.cli.view.plan.summary;
 
-import io.skep.swarm.warning.ServiceWarnings;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
@@ -11,6 +10,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.image.MovingTags;
+import io.skep.swarm.warning.ServiceWarnings;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -35,7 +35,8 @@ public final class PlanConclusion {
         }
         String omitted = OmissionsView.render(plan.omissions(), style, width);
         if (plan.isEmpty()) {
-            String sentence = plan.omissions().isEmpty() && !isHeld(plan) ? style.bold(style.green(NO_CHANGES))
+            String sentence = plan.omissions().isEmpty() && !isHeld(plan)
+                    ? style.bold(style.green(NO_CHANGES))
                     : width.wrapMessage(style.bold(withoutActions(plan)));
             return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
@@ -60,7 +61,7 @@ public final class PlanConclusion {
 
     /** The sentence has no name in it, because Markdown shows it unescaped. */
     private static String withoutActions(Plan plan) {
-Omissions omissions = plan.omissions();
+        Omissions omissions = plan.omissions();
         if (!omissions.deferred().isEmpty()) {
             return "Nothing to apply now, and "
                     + Wording.count(omissions.deferred().size(), "change") + " deferred.";
@@ -68,7 +69,8 @@ Omissions omissions = plan.omissions();
             return "Nothing to apply now, but "
                     + Wording.count(omissions.silentHosts().size(), "host") + " could not be checked.";
         }
-        return omissions.unselected().isEmpty() ? (isHeld(plan) ? "No changes. A rollback holds back a part of the topology." : NO_CHANGES)
+        return omissions.unselected().isEmpty()
+                ? (isHeld(plan) ? "No changes. A rollback holds back a part of the topology." : NO_CHANGES)
                 : "No changes. -target or -exclude leaves out "
                         + Wording.count(omissions.unselected().size(), "other change") + ".";
     }
